@@ -3,15 +3,14 @@ package io.usher.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.Command;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.StoredNames;
+import io.usher.core.model.broker.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -19,8 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the first release has in its state and in its commands stands in {@code first-release.txt}. A site of both
- * releases agrees on digests and fingerprints only while nothing else counts in them.
+ * What the first release has in its state and in its commands stands in {@code first-release.txt}. Its log replays to
+ * the same digests and fingerprints only while nothing else counts in them.
  */
 class FirstReleaseTest {
 
@@ -36,28 +35,13 @@ class FirstReleaseTest {
         assertThat(now).containsAllEntriesOf(then);
     }
 
+    /** Brokers of the last release serve at the floor, and must not find such a part in their log. */
     @Test
-    void everyCommandThatTheFirstReleaseDoesNotKnowNeedsAHigherLevel() throws IOException {
-        Set<String> known = firstRelease().keySet();
-        List<String> withoutNeed = Arrays.stream(Command.class.getPermittedSubclasses())
-                .filter(type -> !known.contains(name(type)))
-                // The way to a higher level; the primary asks every broker before.
-                .filter(type -> type != RaiseFeatureLevel.class)
-                .filter(type -> Arrays.stream(type.getDeclaredMethods())
-                        .noneMatch(method -> method.getName().equals("needs")))
-                .map(FirstReleaseTest::name)
-                .toList();
-
-        assertThat(withoutNeed).isEmpty();
-    }
-
-    /** A command with a part that was added later has to look what the part says. */
-    @Test
-    void everyCommandWithAPartThatWasAddedLaterSaysWhatItNeeds() {
+    void everyCommandWithAPartAboveTheFloorSaysWhatItNeeds() {
         List<String> withoutNeed = Arrays.stream(Command.class.getPermittedSubclasses())
                 // Refused by a site that exists, and read by nobody else before.
                 .filter(type -> !type.getSimpleName().equals("FoundSite"))
-                .filter(FirstReleaseTest::holdsWhatWasAdded)
+                .filter(FirstReleaseTest::holdsWhatIsNew)
                 .filter(type -> Arrays.stream(type.getDeclaredMethods())
                         .noneMatch(method -> method.getName().equals("needs")))
                 .map(FirstReleaseTest::name)
@@ -66,10 +50,11 @@ class FirstReleaseTest {
         assertThat(withoutNeed).isEmpty();
     }
 
-    private static boolean holdsWhatWasAdded(Class<?> type) {
+    private static boolean holdsWhatIsNew(Class<?> type) {
         return StoredTypes.reachableFrom(type)
                 .flatMap(StoredTypes::components)
-                .anyMatch(component -> component.isAnnotationPresent(AddedLater.class));
+                .map(component -> component.getAnnotation(AddedLater.class))
+                .anyMatch(added -> added != null && added.level() > FeatureLevel.FLOOR.value());
     }
 
     private static SortedMap<String, String> firstRelease() throws IOException {

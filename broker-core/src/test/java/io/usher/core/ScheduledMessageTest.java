@@ -16,7 +16,7 @@ class ScheduledMessageTest {
     private static final int HOSTS = 3;
     private static final int USERS_OF_EACH = 1_500;
 
-    private final Stage stage = Stage.empty();
+    private final Stage stage = Stage.founded();
 
     @Test
     void reachesEachUserOnce() {

@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.pool.PoolId;
@@ -16,10 +15,5 @@ public record AddHost(HostId id, PoolId pool, HostSettings settings) implements 
         if (settings.agentlessAddress().isEmpty()) {
             throw new IllegalArgumentException("a host without an agent must have an address");
         }
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return settings.machine().isPresent() ? FeatureLevel.POWER : FeatureLevel.THIRD;
     }
 }

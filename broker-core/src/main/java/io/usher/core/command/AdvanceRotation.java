@@ -2,7 +2,6 @@ package io.usher.core.command;
 
 import io.usher.core.model.authority.NewAuthorities;
 import io.usher.core.model.authority.RotationPhase;
-import io.usher.core.model.broker.FeatureLevel;
 
 /** Says that every broker has completed a phase with these CAs. */
 public record AdvanceRotation(NewAuthorities authorities, RotationPhase completed) implements Command {
@@ -10,10 +9,5 @@ public record AdvanceRotation(NewAuthorities authorities, RotationPhase complete
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 }

@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.Transfer;
 import io.usher.core.model.security.GroupName;
@@ -116,22 +115,6 @@ public record AssignSession(
         return new AssignSession(user, resource, client, known, mayWait, prelaunch, false, returnTo, blockedTransfers);
     }
 
-    /** The same request without what a site of the level does not support. */
-    public AssignSession at(FeatureLevel level) {
-        return level.covers(FeatureLevel.LAUNCHES)
-                ? this
-                : new AssignSession(
-                        user,
-                        resource,
-                        client,
-                        groups,
-                        mayWait,
-                        prelaunch,
-                        useKnownGroups,
-                        Optional.empty(),
-                        List.of());
-    }
-
     /** The same request from a caller that blocks whatever a resource asks for. */
     public AssignSession blockingAll() {
         return new AssignSession(
@@ -183,17 +166,6 @@ public record AssignSession(
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        if (returnTo.isPresent()) {
-            return FeatureLevel.LAUNCHES;
-        }
-        if (!blockedTransfers.isEmpty()) {
-            return FeatureLevel.SECURITY;
-        }
-        return useKnownGroups ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
 
     /** Also clears useKnownGroups, which a broker drops until the site's feature level supports it. */

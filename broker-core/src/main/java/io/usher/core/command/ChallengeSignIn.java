@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.Identifier;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.Credential;
 import io.usher.core.model.security.JoinToken;
 
@@ -16,10 +15,5 @@ public record ChallengeSignIn(String tokenSha256, String challenge) implements C
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 }

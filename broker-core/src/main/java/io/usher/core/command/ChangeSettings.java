@@ -52,17 +52,7 @@ public record ChangeSettings(List<Command> changes, long wanted) implements Comm
 
     @Override
     public FeatureLevel needs() {
-        return changes.stream()
-                .map(ChangeSettings::needsInBatch)
-                .reduce(FeatureLevel.THIRD, (one, other) -> one.covers(other) ? one : other);
-    }
-
-    /** Brokers know some commands from an earlier level than the one at which they can read them in a batch. */
-    private static FeatureLevel needsInBatch(Command change) {
-        if (change instanceof UpdateSecuritySettings) {
-            return FeatureLevel.SECURITY_IN_BATCH;
-        }
-        return change instanceof UpdateBranding ? FeatureLevel.SITE_CONFIG : change.needs();
+        return changes.stream().map(Command::needs).max(FeatureLevel::compareTo).orElse(FeatureLevel.FIRST);
     }
 
     @Override

@@ -119,8 +119,10 @@ public sealed interface Command
     }
 
     /**
-     * The minimum feature level of a site for this command. Releases of lower levels could not read it, or would
-     * execute it differently, so it must not be in their log.
+     * The minimum feature level of a site for this command. A broker of the last release could not read a new command
+     * or field, so it is refused before the log until the site has that level. Content of the levels up to
+     * {@link FeatureLevel#FLOOR} need not say so: brokers do not serve below it, and no release wrote content above the
+     * level of its site into a log.
      */
     default FeatureLevel needs() {
         return FeatureLevel.FIRST;

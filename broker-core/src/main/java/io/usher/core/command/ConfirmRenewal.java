@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.authority.RenewedKey;
-import io.usher.core.model.broker.FeatureLevel;
 
 /** Says that a holder has stored the new CA and a certificate from it. */
 public record ConfirmRenewal(RenewedKey key) implements Command {
@@ -9,10 +8,5 @@ public record ConfirmRenewal(RenewedKey key) implements Command {
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 }

@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.power.PowerAction;
 
@@ -10,10 +9,5 @@ public record ControlHostPower(HostId host, PowerAction action) implements Comma
         if (!PowerAction.REQUESTS.contains(action)) {
             throw new IllegalArgumentException("only a pool creates and deletes machines, found " + action);
         }
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.POWER;
     }
 }

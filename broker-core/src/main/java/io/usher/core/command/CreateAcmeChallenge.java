@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.gateway.AcmeChallenge;
 import io.usher.core.model.security.JoinToken;
 
@@ -25,10 +24,5 @@ public record CreateAcmeChallenge(String name, String digest) implements Command
     @Override
     public boolean isIdempotent() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 }

@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.CredentialId;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.ProgramCredential;
@@ -21,10 +20,5 @@ public record CreateCredential(CredentialId id, Role role, Duration lifetime, St
         ProgramCredential.requireLifetime(lifetime);
         JoinToken.requireHash(keySha256);
         JoinToken.requireHash(authoritySha256);
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.CREDENTIALS;
     }
 }

@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.JoinTokenSettings;
 import java.util.Optional;
@@ -17,10 +16,5 @@ public record CreateJoinToken(JoinTokenSettings settings, String secretSha256, O
 
     public CreateJoinToken {
         JoinToken.requireHash(secretSha256);
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return settings.noPortal() ? FeatureLevel.SECURITY : FeatureLevel.THIRD;
     }
 }

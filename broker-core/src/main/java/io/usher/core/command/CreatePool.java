@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
@@ -11,10 +10,5 @@ public record CreatePool(PoolId id, String description, PoolSettings settings) i
     /** Refuses values that would otherwise fail only when the command is executed. */
     public CreatePool {
         Pool.requireDescription(description);
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return settings.needs();
     }
 }

@@ -1,14 +1,7 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.schedule.ScheduleSettings;
 
 /** Adds a maintenance schedule. Refused when the id is taken. */
-public record CreateSchedule(ScheduleId id, ScheduleSettings settings) implements Command {
-
-    @Override
-    public FeatureLevel needs() {
-        return settings.needs();
-    }
-}
+public record CreateSchedule(ScheduleId id, ScheduleSettings settings) implements Command {}

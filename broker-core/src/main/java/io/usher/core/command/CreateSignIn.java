@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.ProviderAccount;
 import io.usher.core.model.security.SignInClaims;
@@ -66,16 +65,6 @@ public record CreateSignIn(
                 tokenSha256, claims, source, browserSha256, credential, linkSha256, account, true, expired);
     }
 
-    /** The same sign-in without the details that a feature level does not record. */
-    public CreateSignIn at(FeatureLevel level) {
-        if (level.covers(needs())) {
-            return this;
-        }
-        return level.covers(FeatureLevel.SECURITY)
-                ? new CreateSignIn(tokenSha256, claims, source, browserSha256, credential, linkSha256, account)
-                : new CreateSignIn(tokenSha256, claims);
-    }
-
     @Override
     public Command asked() {
         return new CreateSignIn(
@@ -93,15 +82,5 @@ public record CreateSignIn(
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        if (claims.passwordExpired() || passwordChanged || !expiredSha256.isEmpty()) {
-            return FeatureLevel.ACCOUNT_PROTECTION;
-        }
-        return claims.host().isPresent() || !equals(new CreateSignIn(tokenSha256, claims))
-                ? FeatureLevel.LAUNCHES
-                : FeatureLevel.THIRD;
     }
 }

@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.gateway.AcmeChallenge;
 import io.usher.core.model.security.JoinToken;
 
@@ -24,10 +23,5 @@ public record DeleteAcmeChallenge(String name, String digest) implements Command
     @Override
     public boolean isIdempotent() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 }

@@ -1,13 +1,6 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.notification.NotificationRuleId;
 
 /** Removes a notification rule, and resolves its open notification. */
-public record DeleteNotificationRule(NotificationRuleId id) implements Command {
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.REVISED_DECISIONS;
-    }
-}
+public record DeleteNotificationRule(NotificationRuleId id) implements Command {}

@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.JoinToken;
 
 /**
@@ -22,10 +21,5 @@ public record DeleteSignIn(String tokenSha256) implements Command {
     @Override
     public boolean isIdempotent() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.THIRD;
     }
 }

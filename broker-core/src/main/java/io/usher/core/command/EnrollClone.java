@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.JoinToken;
 
@@ -20,10 +19,5 @@ public record EnrollClone(HostId host, String tokenSha256, String keySha256) imp
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.TEMPLATES;
     }
 }

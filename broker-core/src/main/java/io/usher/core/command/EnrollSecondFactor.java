@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.NewFactor;
 import io.usher.core.model.security.JoinToken;
 
@@ -19,10 +18,5 @@ public record EnrollSecondFactor(String tokenSha256, NewFactor factor, String li
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 }

@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.gateway.GatewayId;
 
 /** Marks a gateway as down. Changes nothing if it has reported in time. */
@@ -14,10 +13,5 @@ public record MarkGatewayDown(GatewayId id) implements Command {
     @Override
     public boolean isIdempotent() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 }

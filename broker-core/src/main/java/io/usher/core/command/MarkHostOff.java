@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 
 /**
@@ -21,10 +20,5 @@ public record MarkHostOff(HostId host, LogPosition order) implements Command {
     @Override
     public boolean isIdempotent() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.POWER;
     }
 }

@@ -2,7 +2,6 @@ package io.usher.core.command;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.Range;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.power.CloneIdentity;
 import io.usher.core.model.security.JoinToken;
@@ -33,10 +32,5 @@ public record PermitClone(HostId host, LogPosition order, CloneIdentity identity
     @Override
     public boolean isIdempotent() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.TEMPLATES;
     }
 }

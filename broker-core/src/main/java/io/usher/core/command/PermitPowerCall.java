@@ -2,7 +2,6 @@ package io.usher.core.command;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.Range;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import java.time.Duration;
 
@@ -31,10 +30,5 @@ public record PermitPowerCall(HostId host, LogPosition order, Duration limit) im
     @Override
     public boolean isIdempotent() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.POWER;
     }
 }

@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.authority.NewAuthorities;
-import io.usher.core.model.broker.FeatureLevel;
 
 /** Names the CAs that the primary has created. A primary that lacks their keys names others, while none is in use. */
 public record ProposeAuthorities(NewAuthorities authorities) implements Command {
@@ -9,10 +8,5 @@ public record ProposeAuthorities(NewAuthorities authorities) implements Command 
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 }

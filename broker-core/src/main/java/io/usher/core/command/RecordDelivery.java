@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.notification.Delivery;
 
 /**
@@ -19,10 +18,5 @@ public record RecordDelivery(LogPosition notification, String problem) implement
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.REVISED_DECISIONS;
     }
 }

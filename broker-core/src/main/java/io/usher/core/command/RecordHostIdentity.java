@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIdentity;
@@ -13,11 +12,6 @@ public record RecordHostIdentity(HostId id, HostIdentity identity, IdentityProof
     /** Returns what will be on record for the host. */
     public HostTrust appliedTo(Host host) {
         return host.trust().map(known -> known.after(identity, proof)).orElseGet(() -> HostTrust.of(identity, proof));
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.HOST_IDENTITY;
     }
 
     /** Otherwise a machine that keeps changing its certificate could fill the audit log. */

@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.Identifier;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.Origin;
 import io.usher.core.model.session.SessionId;
 
@@ -20,10 +19,5 @@ public record RecordLogon(SessionId session, String portal, boolean oneTimePassw
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 }

@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.Identifier;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.Origin;
 import io.usher.core.model.security.ShadowOutcome;
 import io.usher.core.model.session.SessionId;
@@ -22,10 +21,5 @@ public record RecordShadow(SessionId session, String viewer, boolean control, Sh
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 }

@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.Range;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.SignInFailure;
 import java.util.List;
 
@@ -25,26 +24,5 @@ public record RecordSignInFailures(List<SignInFailure> failures, int omitted) im
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return failures.stream()
-                        .allMatch(
-                                failure -> failure.reason() == failure.reason().general())
-                ? FeatureLevel.SECURITY
-                : FeatureLevel.MORE_CAUSES;
-    }
-
-    /** The same batch in the terms of a feature level. */
-    public RecordSignInFailures at(FeatureLevel level) {
-        return level.covers(FeatureLevel.MORE_CAUSES)
-                ? this
-                : new RecordSignInFailures(
-                        failures.stream()
-                                .map(one -> new SignInFailure(
-                                        one.user(), one.reason().general(), one.source(), one.count()))
-                                .toList(),
-                        omitted);
     }
 }

@@ -3,7 +3,6 @@ package io.usher.core.command;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinToken;
@@ -29,10 +28,5 @@ public record RedeemJoinToken(
         JoinToken.requireHash(secretSha256);
         Identifier.requireText("name of the joining machine or user", joiner, Enrollment.MAX_NAME);
         keySha256.ifPresent(JoinToken::requireHash);
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return keySha256.isPresent() ? FeatureLevel.SECURITY : FeatureLevel.THIRD;
     }
 }

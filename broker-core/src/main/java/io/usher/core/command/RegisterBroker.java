@@ -3,8 +3,6 @@ package io.usher.core.command;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerProfile;
-import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.broker.StandbySettings;
 
 /**
  * Registers a broker's address and the key that verifies its tickets. Proposed by each broker when it starts.
@@ -32,11 +30,6 @@ public record RegisterBroker(
     /** The same registration with another value of standby. */
     public RegisterBroker withStandby(boolean other) {
         return new RegisterBroker(id, apiAddress, ticketKey, version, other);
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return standby ? StandbySettings.LEVEL : FeatureLevel.FIRST;
     }
 
     /** The latest registration counts. */

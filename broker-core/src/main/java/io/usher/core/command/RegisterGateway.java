@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.gateway.GatewayProfile;
 
@@ -15,16 +14,5 @@ public record RegisterGateway(GatewayId id, GatewayProfile profile, boolean stop
     @Override
     public boolean isIdempotent() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        if (profile.virtualIp().filter(status -> !status.addresses().isEmpty()).isPresent()) {
-            return FeatureLevel.UNICAST_VRRP;
-        }
-        if (!profile.sections().isEmpty()) {
-            return FeatureLevel.SITE_CONFIG;
-        }
-        return profile.virtualIp().isPresent() ? FeatureLevel.SHARED_ADDRESS : FeatureLevel.SECURITY;
     }
 }

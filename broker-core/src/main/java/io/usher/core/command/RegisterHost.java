@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostCapabilities;
 import io.usher.core.model.host.HostId;
@@ -39,26 +38,6 @@ public record RegisterHost(
     /** The registration of a host without a session limit of its own. */
     public RegisterHost(HostId id, PoolId pool, String agentInstance, String endpoint, HostSettings proposed) {
         this(id, pool, agentInstance, endpoint, proposed, 0, HostCapabilities.NONE);
-    }
-
-    /** The same registration without fields that a site of the level does not support. */
-    public RegisterHost at(FeatureLevel level) {
-        return new RegisterHost(
-                id,
-                pool,
-                agentInstance,
-                endpoint,
-                proposed,
-                level.covers(FeatureLevel.THIRD) ? sessionLimit : 0,
-                level.covers(FeatureLevel.LAUNCHES) ? capabilities : HostCapabilities.NONE);
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        if (!capabilities.equals(HostCapabilities.NONE)) {
-            return FeatureLevel.LAUNCHES;
-        }
-        return sessionLimit == 0 ? FeatureLevel.FIRST : FeatureLevel.THIRD;
     }
 
     /** Whether a host is already registered with these values, so that another registration would change nothing. */

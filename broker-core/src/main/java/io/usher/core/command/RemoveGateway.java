@@ -1,13 +1,6 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.gateway.GatewayId;
 
 /** Removes a gateway that is not up from the list. */
-public record RemoveGateway(GatewayId id) implements Command {
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
-    }
-}
+public record RemoveGateway(GatewayId id) implements Command {}

@@ -2,7 +2,6 @@ package io.usher.core.command;
 
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.JoinToken;
@@ -38,10 +37,5 @@ public record RenewCertificate(
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 }

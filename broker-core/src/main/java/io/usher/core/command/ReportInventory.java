@@ -2,7 +2,6 @@ package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.HealthReport;
 import io.usher.core.model.host.ActionReport;
 import io.usher.core.model.host.HostId;
@@ -84,14 +83,6 @@ public record ReportInventory(
     /** The same inventory with the health of its host. */
     public ReportInventory with(HealthReport report) {
         return new ReportInventory(host, incarnation, epoch, ordersDone, entries, reports, Optional.of(report));
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        if (health.isPresent()) {
-            return health.get().needs();
-        }
-        return entries.stream().anyMatch(InventoryEntry::hasHelperReport) ? FeatureLevel.LAUNCHES : FeatureLevel.FIRST;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.Identifier;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.HealthProblem;
 import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.session.Fence;
@@ -39,10 +38,5 @@ public record ReportLogon(
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.HEALTH;
     }
 }

@@ -2,7 +2,6 @@ package io.usher.core.command;
 
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.power.PowerFailure;
 import java.util.Optional;
@@ -29,10 +28,5 @@ public record ReportPower(HostId host, LogPosition order, Optional<String> failu
     @Override
     public boolean isIdempotent() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.POWER;
     }
 }

@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.ActionKind;
 import io.usher.core.model.host.ActionOrder;
 import io.usher.core.model.host.ActionTarget;
@@ -33,10 +32,5 @@ public record RequestActions(
     @Override
     public boolean isExemptFromAudit() {
         return byUser;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return byUser ? FeatureLevel.ACCOUNT_PROTECTION : FeatureLevel.FIRST;
     }
 }

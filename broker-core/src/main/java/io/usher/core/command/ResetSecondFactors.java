@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.UserName;
 
@@ -23,10 +22,5 @@ public record ResetSecondFactors(
     /** A reset whose link works for any account. */
     public ResetSecondFactors(UserName user, String linkSha256) {
         this(user, linkSha256, false);
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return excludesStaff ? FeatureLevel.ACCOUNT_PROTECTION : FeatureLevel.SECURITY;
     }
 }

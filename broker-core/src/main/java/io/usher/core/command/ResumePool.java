@@ -1,12 +1,6 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.PoolId;
 
 /** Lets a pool create and delete machines again, after failed clones or a restore. */
-public record ResumePool(PoolId id) implements Command {
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.TEMPLATES;
-    }
-}
+public record ResumePool(PoolId id) implements Command {}

@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.notification.NotificationRuleId;
 
 /**
@@ -12,11 +11,6 @@ public record ReviewNotificationRule(NotificationRuleId id) implements Command {
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.REVISED_DECISIONS;
     }
 
     /** Records only what is new. */

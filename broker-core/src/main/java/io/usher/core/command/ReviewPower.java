@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.Range;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.power.UtcOffset;
 import java.util.List;
 
@@ -29,10 +28,5 @@ public record ReviewPower(List<UtcOffset> offsets) implements Command {
     @Override
     public boolean isIdempotent() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.POWER;
     }
 }

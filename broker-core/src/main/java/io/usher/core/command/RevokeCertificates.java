@@ -2,7 +2,6 @@ package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.RevokedHolder;
 import java.util.Optional;
 
@@ -29,10 +28,5 @@ public record RevokeCertificates(
     @Override
     public Command asked() {
         return new RevokeCertificates(name, unit);
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return clock.isPresent() ? FeatureLevel.SECURITY : FeatureLevel.THIRD;
     }
 }

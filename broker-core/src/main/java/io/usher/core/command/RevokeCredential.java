@@ -1,13 +1,6 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.CredentialId;
 
 /** Deletes a credential with all its keys. */
-public record RevokeCredential(CredentialId id) implements Command {
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.CREDENTIALS;
-    }
-}
+public record RevokeCredential(CredentialId id) implements Command {}

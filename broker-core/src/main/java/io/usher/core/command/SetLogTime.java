@@ -10,9 +10,10 @@ import io.usher.core.model.broker.FeatureLevel;
  */
 public record SetLogTime(LogTime time) implements Command {
 
+    /** Its decision relies on a founded site, and there is none at the level of the empty state. */
     @Override
     public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
+        return FeatureLevel.SET_LOG_TIME;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.gateway.SharedAddress;
 
 /**
@@ -15,10 +14,5 @@ public record SetSharedAddress(
         String host, int routerId, @AddedLater(level = 6) boolean unicast) implements Command {
     public SetSharedAddress {
         SharedAddress.requireValid(host, routerId);
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return unicast ? FeatureLevel.UNICAST_VRRP : FeatureLevel.SHARED_ADDRESS;
     }
 }

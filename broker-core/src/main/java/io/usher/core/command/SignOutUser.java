@@ -1,13 +1,6 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.UserName;
 
 /** Ends all sign-ins of a user, and forgets the user's groups and browsers. */
-public record SignOutUser(UserName user) implements Command {
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.THIRD;
-    }
-}
+public record SignOutUser(UserName user) implements Command {}

@@ -1,8 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.broker.BrokerId;
-import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.broker.StandbySettings;
 import java.time.Duration;
 
 /**
@@ -25,11 +23,6 @@ public record StandIn(BrokerId missing, BrokerId standby, Duration silence) impl
         if (silence.isNegative() || silence.compareTo(MAX_SILENCE) > 0) {
             throw new IllegalArgumentException("silence must be 0 to " + MAX_SILENCE + ", found " + silence);
         }
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return StandbySettings.LEVEL;
     }
 
     /**

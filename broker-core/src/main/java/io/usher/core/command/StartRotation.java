@@ -1,12 +1,4 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
-
 /** Begins to replace the site's CAs. */
-public record StartRotation() implements Command {
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
-    }
-}
+public record StartRotation() implements Command {}

@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.UserName;
 
 /**
@@ -10,10 +9,4 @@ import io.usher.core.model.security.UserName;
  * @param newAccount whether to unlink the name from its account at a provider, so that another one may take it
  */
 public record UnlockSignIn(
-        UserName user, @AddedLater(level = 4) boolean newAccount) implements Command {
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
-    }
-}
+        UserName user, @AddedLater(level = 4) boolean newAccount) implements Command {}

@@ -2,7 +2,6 @@ package io.usher.core.command;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.Branding;
-import io.usher.core.model.broker.FeatureLevel;
 import java.util.Optional;
 
 /**
@@ -10,10 +9,4 @@ import java.util.Optional;
  *
  * @param expected the etag of the site that the caller has seen; empty to overwrite any version
  */
-public record UpdateBranding(Optional<LogPosition> expected, Branding branding) implements Command {
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
-    }
-}
+public record UpdateBranding(Optional<LogPosition> expected, Branding branding) implements Command {}

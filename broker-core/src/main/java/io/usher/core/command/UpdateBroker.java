@@ -3,8 +3,6 @@ package io.usher.core.command;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerSettings;
-import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.broker.RaisedLog;
 import java.util.Optional;
 
 /**
@@ -12,12 +10,4 @@ import java.util.Optional;
  *
  * @param expected the etag that the caller has seen; empty to overwrite any version
  */
-public record UpdateBroker(BrokerId id, Optional<LogPosition> expected, BrokerSettings settings) implements Command {
-
-    @Override
-    public FeatureLevel needs() {
-        return settings.raisedLog().isPresent()
-                ? RaisedLog.NEEDED
-                : settings.standby().needs();
-    }
-}
+public record UpdateBroker(BrokerId id, Optional<LogPosition> expected, BrokerSettings settings) implements Command {}

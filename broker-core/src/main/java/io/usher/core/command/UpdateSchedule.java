@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.schedule.ScheduleSettings;
 import java.util.Optional;
@@ -12,10 +11,4 @@ import java.util.Optional;
  * @param expected the etag that the caller has seen; empty to overwrite any version
  */
 public record UpdateSchedule(ScheduleId id, Optional<LogPosition> expected, ScheduleSettings settings)
-        implements Command {
-
-    @Override
-    public FeatureLevel needs() {
-        return settings.needs();
-    }
-}
+        implements Command {}

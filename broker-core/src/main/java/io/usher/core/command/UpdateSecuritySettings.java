@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.SecuritySettings;
 import java.util.Optional;
 
@@ -10,16 +9,4 @@ import java.util.Optional;
  *
  * @param expected the etag of the site that the caller has seen; empty to overwrite any version
  */
-public record UpdateSecuritySettings(Optional<LogPosition> expected, SecuritySettings security) implements Command {
-
-    @Override
-    public FeatureLevel needs() {
-        if (security.groupsFollowDomains()
-                || security.restrictAuditors()
-                || security.preventLockouts()
-                || security.closeTunnels()) {
-            return FeatureLevel.ACCOUNT_PROTECTION;
-        }
-        return security.verifyAgentlessHosts() ? FeatureLevel.HOST_IDENTITY : FeatureLevel.SECURITY;
-    }
-}
+public record UpdateSecuritySettings(Optional<LogPosition> expected, SecuritySettings security) implements Command {}

@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.SignInStatus;
@@ -36,10 +35,5 @@ public record UpdateSignIn(String tokenSha256, Step step, List<GroupName> groups
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 }

@@ -1,7 +1,6 @@
 package io.usher.core.command;
 
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.pool.Pool;
 import java.util.Optional;
@@ -16,10 +15,5 @@ public record UpdateSite(Optional<LogPosition> expected, String displayName, Sit
     /** Refuses values that would otherwise fail only when the command is executed. */
     public UpdateSite {
         Pool.requireDescription(displayName);
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return settings.needs();
     }
 }

@@ -33,9 +33,10 @@ public record UpdateSiteConfig(
         this(expected, entries, wanted, List.of());
     }
 
+    /** Its decision relies on a founded site, and there is none at the level of the empty state. */
     @Override
     public FeatureLevel needs() {
-        return endedMethods.isEmpty() ? FeatureLevel.SITE_CONFIG : FeatureLevel.REMOVED_METHODS;
+        return FeatureLevel.SITE_CONFIG;
     }
 
     @Override

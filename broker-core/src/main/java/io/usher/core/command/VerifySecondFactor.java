@@ -1,6 +1,5 @@
 package io.usher.core.command;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.FactorAttempt;
 import io.usher.core.model.security.JoinToken;
 
@@ -14,11 +13,6 @@ public record VerifySecondFactor(String tokenSha256, FactorAttempt attempt, Stri
     @Override
     public boolean isExemptFromAudit() {
         return true;
-    }
-
-    @Override
-    public FeatureLevel needs() {
-        return FeatureLevel.SECURITY;
     }
 
     /** The broker of a retry finds the challenge spent, or the code too old. */

@@ -76,7 +76,7 @@ final class BrokerDecider {
 
     /** The previous release does not keep authorship, so a site that may have such brokers does not either. */
     private Optional<Authorship> authorship() {
-        return view.featureLevel().covers(Authorship.LEVEL)
+        return view.featureLevel().covers(FeatureLevel.AUTHORSHIP)
                 ? Optional.of(new Authorship(context.now(), identity()))
                 : Optional.empty();
     }

@@ -135,7 +135,7 @@ public final class Forecast {
     }
 
     private void logOn(AssignSession command) {
-        Reply reply = tell(command.blockingAll().at(copy.view().featureLevel()));
+        Reply reply = tell(command.blockingAll());
         Optional<Decision> decision = copy.view().decision(copy.view().applied());
         if (reply instanceof Granted grant) {
             granted.merge(grant.rule(), 1, Integer::sum);

@@ -90,8 +90,9 @@ final class AdminCommands {
         return new RaiseFeatureLevel(featureLevel());
     }
 
+    /** The levels at which brokers serve. Those below are frozen, and their histories are kept with their digests. */
     private FeatureLevel featureLevel() {
-        return chance.percent(25) ? FeatureLevel.highest() : new FeatureLevel(chance.between(1, 4));
+        return chance.percent(85) ? FeatureLevel.highest() : FeatureLevel.FLOOR;
     }
 
     Command updateSecuritySettings(BrokerView view) {
@@ -162,14 +163,14 @@ final class AdminCommands {
         return new DeletePool(chance.oneOf(Names.POOLS));
     }
 
-    Command createResource(BrokerView view, ResourceId id) {
+    Command createResource(ResourceId id) {
         ResourceKind kind = chance.oneOf(List.of(ResourceKind.values()));
-        return new CreateResource(id, kind, resourceSettings(view));
+        return new CreateResource(id, kind, resourceSettings());
     }
 
     Command updateResource(BrokerView view) {
         ResourceId id = chance.oneOf(Names.RESOURCES);
-        return new UpdateResource(id, expected(view.resource(id).map(Resource::changed)), resourceSettings(view));
+        return new UpdateResource(id, expected(view.resource(id).map(Resource::changed)), resourceSettings());
     }
 
     Command deleteResource() {
@@ -278,7 +279,7 @@ final class AdminCommands {
         return new Counters(!memory || chance.percent(70), memory, chance.percent(50), weights, custom);
     }
 
-    private ResourceSettings resourceSettings(BrokerView view) {
+    private ResourceSettings resourceSettings() {
         List<PoolId> pools = new ArrayList<>(Names.USED_POOLS);
         pools.removeIf(pool -> chance.percent(35));
         if (pools.isEmpty() || chance.percent(10)) {
@@ -290,8 +291,8 @@ final class AdminCommands {
                 chance.percent(92) ? ResourceState.ENABLED : chance.oneOf(List.of(ResourceState.values()));
         ResourceLimit limit = new ResourceLimit(chance.oneOf(List.of(0, 0, 0, 1, 3, 6)), overLimit());
         // Derived, since another random number would shift the histories in which CompletenessTest meets rare cases.
-        boolean hasDevices = view.featureLevel().covers(FeatureLevel.CLIENT_DEVICES);
-        ClientDevices devices = new ClientDevices(hasDevices && pools.size() == 2, hasDevices && pools.size() > 1);
+
+        ClientDevices devices = new ClientDevices(pools.size() == 2, pools.size() > 1);
         return new ResourceSettings(
                 "",
                 state,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.event.Event.ScalingAdvised;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.AutoscalePolicy;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolScaling;
@@ -34,8 +33,7 @@ final class AdviceIsHeldAndNotRepeated implements Invariant {
                     scaling(t.before(), advice.pool()).filter(scaling -> scaling.direction() == advice.direction());
             known.ifPresent(scaling -> assertThat(scaling.advisedHosts()).isNotEqualTo(advice.wantedHosts()));
             boolean within = advice.openHosts() >= policy.minHosts() && advice.openHosts() <= policy.maxHosts();
-            boolean isForWaitingUsers = t.view().featureLevel().covers(FeatureLevel.POWER)
-                    && advice.direction() == ScalingDirection.UP
+            boolean isForWaitingUsers = advice.direction() == ScalingDirection.UP
                     && !t.view().queueOf(advice.pool()).isEmpty()
                     && advice.workloadPercent() >= 100;
             if (within && !isForWaitingUsers) {

@@ -4,14 +4,12 @@ import io.usher.core.command.Command;
 import io.usher.core.command.ControlHostPower;
 import io.usher.core.command.EnrollClone;
 import io.usher.core.command.PermitClone;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.command.ReportPower;
 import io.usher.core.command.ResumePool;
 import io.usher.core.command.ReviewPower;
 import io.usher.core.command.UpdatePool;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.pool.Pool;
@@ -39,9 +37,7 @@ final class CloneCommands {
     }
 
     Command next(BrokerView view) {
-        if (!view.featureLevel().covers(FeatureLevel.TEMPLATES)) {
-            return new RaiseFeatureLevel(FeatureLevel.TEMPLATES);
-        }
+
         PoolId pool = chance.oneOf(Names.POOLS);
         boolean hasTemplate = view.pools().stream()
                 .anyMatch(known -> known.settings().powerPolicy().template().isPresent());

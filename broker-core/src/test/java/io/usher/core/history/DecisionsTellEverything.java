@@ -88,8 +88,8 @@ final class DecisionsTellEverything implements Invariant {
             if (others > 0) {
                 counts.merge(Verdict.UNSUITABLE, others, Integer::sum);
             }
-            boolean isFailingEnough = !Recount.decidesAnew(t.before()) && counts.containsKey(Verdict.DEMOTED);
-            if (suitable.stream().anyMatch(Found::isSound) || isFailingEnough) {
+
+            if (suitable.stream().anyMatch(Found::isSound)) {
                 break;
             }
         }

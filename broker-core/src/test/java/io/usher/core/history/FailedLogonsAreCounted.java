@@ -6,17 +6,14 @@ import io.usher.core.command.Answer.Redeemed;
 import io.usher.core.command.ExpireLeases;
 import io.usher.core.command.RedeemTicket;
 import io.usher.core.command.ReportInventory;
-import io.usher.core.event.SessionChange;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.LogonFailures;
-import io.usher.core.model.session.EndReason;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Failed logons of a host are the leases that ended with nobody arrived, since the last arrival, the last start of its
- * agent, or five minutes without one; none of them from level 3 on. Three more when the host says itself that it could
- * not admit a user, unless it reports its health.
+ * A host that reports no health gets three failed logons when it says that it could not admit a user. They count until
+ * the next arrival, the next start of its agent, or five minutes without one.
  */
 final class FailedLogonsAreCounted implements Invariant {
 
@@ -34,11 +31,10 @@ final class FailedLogonsAreCounted implements Invariant {
             boolean stale = !old.latestFailure()
                     .plus(Duration.ofMinutes(5))
                     .isAfter(t.outcome().time());
-            int failed = failed(t, after) + (hasTurnedAway(t, after) ? 3 : 0);
-            if (failed > 0) {
+            if (hasTurnedAway(t, after)) {
                 assertThat(found)
                         .isEqualTo(new LogonFailures(
-                                (stale ? 0 : old.failedLogons()) + failed,
+                                (stale ? 0 : old.failedLogons()) + 3,
                                 t.outcome().time()));
             } else if (!found.equals(old)) {
                 assertThat(found).isEqualTo(LogonFailures.NONE);
@@ -60,22 +56,5 @@ final class FailedLogonsAreCounted implements Invariant {
                 && t.before().sessions().stream()
                         .filter(session -> session.host().equals(host.id()))
                         .anyMatch(session -> Unserved.isReported(t, session));
-    }
-
-    private static int failed(Transition t, Host host) {
-        if (t.before().site().filter(site -> site.featureLevel().value() >= 3).isPresent()) {
-            return 0;
-        }
-        return (int) t.sessions(SessionChange.ENDED).stream()
-                .filter(session -> session.host().equals(host.id()))
-                .filter(session -> session.status().endReason().equals(Optional.of(EndReason.LEASE_EXPIRED)))
-                .filter(session -> !session.grant().prelaunched())
-                // An agent that started later took none of the tickets from before.
-                .filter(session -> !Recount.decidesAnew(t.before())
-                        || session.grant().incarnation().equals(host.incarnation()))
-                .filter(session -> !Transition.session(t.before(), session.id())
-                        .orElseThrow()
-                        .isLoggingOff())
-                .count();
     }
 }

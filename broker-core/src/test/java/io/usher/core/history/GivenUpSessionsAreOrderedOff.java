@@ -20,7 +20,7 @@ final class GivenUpSessionsAreOrderedOff implements Invariant {
             EndReason reason = session.status().endReason().orElseThrow();
             boolean unasked = reason == EndReason.SUPERSEDED
                     || (reason == EndReason.ENDED_ON_REQUEST && before == SessionState.LOST)
-                    || (reason == EndReason.HOST_REMOVED && Recount.decidesAnew(t.before()));
+                    || reason == EndReason.HOST_REMOVED;
             assertThat(isOrderedOff(session))
                     .as("%s, %s, ordered off", session.id(), reason)
                     .isEqualTo(unasked);

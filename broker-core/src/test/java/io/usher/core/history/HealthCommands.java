@@ -5,7 +5,6 @@ import io.usher.core.command.ExpireLeases;
 import io.usher.core.command.RecordHostIdentity;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.command.ReportLogon;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.health.HealthProblem;
 import io.usher.core.model.health.HealthReport;
@@ -44,7 +43,7 @@ record HealthCommands(Chance chance) {
     }
 
     ReportInventory withHealth(ReportInventory inventory, BrokerView view) {
-        if (!view.featureLevel().covers(FeatureLevel.HEALTH) || chance.percent(20)) {
+        if (chance.percent(20)) {
             return inventory;
         }
         List<HealthProblem> problems = chance.percent(35)

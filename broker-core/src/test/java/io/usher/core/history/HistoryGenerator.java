@@ -53,13 +53,11 @@ public final class HistoryGenerator {
         if (seed % 10 == 0) {
             add(30, new CloneCommands(chance)::next);
         }
-        if (chance.percent(80)) {
-            opening.add(view -> admin.foundSite());
-        }
+        opening.add(view -> admin.foundSite());
         Names.POOLS.forEach(pool -> opening.add(view -> admin.createPool(pool)));
         Names.HOSTS.forEach(host -> opening.add(view -> hosts.registerHost(view, host)));
         Names.FOLDERS.forEach(folder -> opening.add(view -> filters.createFolder()));
-        Names.RESOURCES.forEach(resource -> opening.add(view -> admin.createResource(view, resource)));
+        Names.RESOURCES.forEach(resource -> opening.add(view -> admin.createResource(resource)));
         if (chance.percent(15)) {
             // One login more than a person may have; single steps would never get there.
             IntStream.rangeClosed(0, Limits.LOGINS_OF_USER)
@@ -131,7 +129,7 @@ public final class HistoryGenerator {
         add(2, view -> admin.createPool(chance.oneOf(Names.POOLS)));
         add(1, view -> admin.deletePool());
         add(2, admin::updateResource);
-        add(3, view -> admin.createResource(view, chance.oneOf(Names.RESOURCES)));
+        add(3, view -> admin.createResource(chance.oneOf(Names.RESOURCES)));
         add(1, view -> admin.deleteResource());
         add(1, admin::updateSite);
         add(1, admin::updateSecuritySettings);

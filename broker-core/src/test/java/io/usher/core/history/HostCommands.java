@@ -8,7 +8,6 @@ import io.usher.core.command.RegisterHost;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.command.ReportLoads;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.CounterReading;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
@@ -66,7 +65,7 @@ final class HostCommands {
                 agent,
                 id + ":" + (chance.percent(90) ? 3389 : 3390),
                 admin.hostSettings(),
-                view.featureLevel().covers(FeatureLevel.THIRD) && chance.percent(20) ? chance.between(1, 4) : 0,
+                chance.percent(20) ? chance.between(1, 4) : 0,
                 new LaunchCommands(chance).capabilities(view, id));
     }
 
@@ -96,8 +95,8 @@ final class HostCommands {
                                 ? OptionalInt.of(chance.percent(50) ? 0 : chance.between(0, 3_000))
                                 : OptionalInt.empty(),
                         starting ? chance.oneOf(List.of(0, 1, 8, 64)) : 0,
-                        view.featureLevel().covers(ReportLoads.DRAINING) && chance.percent(5),
-                        view.featureLevel().covers(FeatureLevel.REVISED_POWER) && chance.percent(5) ? 1 : 0));
+                        chance.percent(5),
+                        chance.percent(5) ? 1 : 0));
             }
         }
         return new ReportLoads(loads);
@@ -124,8 +123,8 @@ final class HostCommands {
     ReportInventory reportInventory(BrokerView view) {
         HostId id = chance.oneOf(Names.HOSTS);
         SortedMap<String, InventoryEntry> entries = new TreeMap<>();
-        view.sessionsOn(id).forEach(session -> maybeListed(view, session, entries));
-        view.endedSessionsOn(id).forEach(session -> maybeListed(view, session, entries));
+        view.sessionsOn(id).forEach(session -> maybeListed(session, entries));
+        view.endedSessionsOn(id).forEach(session -> maybeListed(session, entries));
         if (chance.percent(12)) {
             put(
                     new InventoryEntry(key(), madeUp(view), chance.oneOf(Names.USERS), state(), chance.percent(20)),
@@ -141,7 +140,7 @@ final class HostCommands {
                 new ActionCommands(chance).reports(view, id));
     }
 
-    private void maybeListed(BrokerView view, Session session, SortedMap<String, InventoryEntry> entries) {
+    private void maybeListed(Session session, SortedMap<String, InventoryEntry> entries) {
         int likely = session.state() == SessionState.PENDING ? 25 : session.state() == SessionState.ENDED ? 50 : 85;
         if (!chance.percent(likely)) {
             return;
@@ -150,7 +149,7 @@ final class HostCommands {
                 session.status().hostKey().filter(known -> chance.percent(95)).orElseGet(this::key);
         Optional<SessionId> named = chance.percent(75) ? Optional.of(session.id()) : Optional.empty();
         InventoryEntry entry = new InventoryEntry(key, named, session.user(), state(), chance.percent(20));
-        put(new LaunchCommands(chance).withReport(view, session, entry), entries);
+        put(new LaunchCommands(chance).withReport(session, entry), entries);
     }
 
     private static void put(InventoryEntry entry, SortedMap<String, InventoryEntry> entries) {

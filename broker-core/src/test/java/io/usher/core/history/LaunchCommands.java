@@ -2,7 +2,6 @@ package io.usher.core.history;
 
 import io.usher.core.command.AssignSession;
 import io.usher.core.command.Command;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostCapabilities;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.InventoryEntry;
@@ -29,9 +28,7 @@ final class LaunchCommands {
 
     /** Mostly those that the host had before. */
     HostCapabilities capabilities(BrokerView view, HostId id) {
-        if (!isAllowed(view)) {
-            return HostCapabilities.NONE;
-        }
+
         return view.host(id)
                 .filter(host -> chance.percent(70))
                 .map(host -> host.registration().capabilities())
@@ -41,8 +38,8 @@ final class LaunchCommands {
                         Optional.of("no wmctrl").filter(text -> chance.percent(10))));
     }
 
-    InventoryEntry withReport(BrokerView view, Session session, InventoryEntry entry) {
-        if (!isAllowed(view) || chance.percent(25)) {
+    InventoryEntry withReport(Session session, InventoryEntry entry) {
+        if (chance.percent(25)) {
             return entry;
         }
         OpenResources open = new OpenResources(some(session, 55), some(session, 20));
@@ -59,7 +56,7 @@ final class LaunchCommands {
         }
         Session session = chance.oneOf(sessions);
         UserName user = chance.percent(95) ? session.user() : chance.oneOf(Names.USERS);
-        boolean returns = isAllowed(view) && chance.percent(40);
+        boolean returns = chance.percent(40);
         ResourceId resource = session.resource()
                 .filter(first -> chance.percent(returns ? 75 : 25))
                 .orElseGet(() -> chance.oneOf(Names.RESOURCES));
@@ -73,10 +70,6 @@ final class LaunchCommands {
                 false,
                 returns ? Optional.of(new ReturnTarget(session.id(), chance.percent(50))) : Optional.empty(),
                 List.of());
-    }
-
-    private boolean isAllowed(BrokerView view) {
-        return view.featureLevel().covers(FeatureLevel.LAUNCHES) || chance.percent(1);
     }
 
     private List<ResourceId> some(Session session, int percent) {

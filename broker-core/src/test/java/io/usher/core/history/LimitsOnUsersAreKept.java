@@ -32,11 +32,9 @@ final class LimitsOnUsersAreKept implements Invariant {
                                     other.seat().pool().equals(session.seat().pool()))
                             .toList());
         }
-        boolean counts = Recount.decidesAnew(t.before())
-                || !t.sessions(SessionChange.GRANTED).isEmpty();
-        if (t.granted().isPresent()
-                && counts
-                && t.asked().orElseThrow().returnTo().isEmpty()) {
+
+        if (t.granted().isPresent() && t.asked().orElseThrow().returnTo().isEmpty()) {
+
             withinUsers(t, t.asked().orElseThrow());
         }
     }

@@ -26,7 +26,7 @@ class LogTimeStepTest {
     @CsvSource({"1,-P365D", "2,-P1D", "3,-PT10M", "4,-PT7S", "5,PT2H", "6,P42D"})
     void leasesKeepWhatTheyHadLeftAndTheSiteGoesOn(long seed, Duration step) {
         Stage founded = Stage.empty();
-        founded.tell("FoundSite id=main featureLevel=4");
+        founded.tell("FoundSite id=main ");
         Broker broker = Broker.restore(founded.image());
         HistoryGenerator generator = new HistoryGenerator(seed);
         run(broker, generator, BEGIN);

@@ -119,9 +119,7 @@ final class NaiveAssignment {
         }
         // In a site of the first release what was opened in a session that is there did not count.
         boolean opens = command.returnTo().isEmpty();
-        if (opens
-                && Recount.decidesAnew(image)
-                && new NaiveLimits(image, session.user(), resource).userIsKeptFromResource()) {
+        if (opens && new NaiveLimits(image, session.user(), resource).userIsKeptFromResource()) {
             return new Refused(RefusalReason.RESOURCE_LIMIT_REACHED);
         }
         if (opens && !isAlone(image, session) && !NaiveLaunches.isOf(image, resource, session)) {
@@ -162,9 +160,9 @@ final class NaiveAssignment {
                         .filter(Found::mayTakeTheSession)
                         .limit(1))
                 .toList();
-        // In a site of the first release one whose logons fail came before the next pool.
+
         Optional<Found> placed = best.stream()
-                .filter(found -> !Recount.decidesAnew(image) || found.isSound())
+                .filter(Found::isSound)
                 .findFirst()
                 .or(() -> best.stream().findFirst());
         if (placed.isPresent()) {
@@ -196,10 +194,9 @@ final class NaiveAssignment {
                 : new Waiting(command.mayWait().orElseThrow());
     }
 
-    /** Begun ahead, and not awaited either; what such a session may not do has a rule since the second level. */
+    /** Begun ahead, and not awaited either. */
     private static boolean isForNobody(StateImage image, AssignSession command) {
-        return Recount.decidesAnew(image)
-                && command.prelaunch()
+        return command.prelaunch()
                 && image.waiting().entries().stream()
                         .noneMatch(place -> place.user().equals(command.user())
                                 && place.resource().equals(command.resource()));
@@ -252,7 +249,7 @@ final class NaiveAssignment {
         List<Session> open = surest.stream()
                 .filter(session -> !session.isLoggingOff() && !isLockedIn(image, session))
                 .toList();
-        List<Session> best = open.isEmpty() || !Recount.decidesAnew(image) ? surest : open;
+        List<Session> best = open.isEmpty() ? surest : open;
         List<Session> same = best.stream()
                 .filter(session -> NaiveLaunches.isOf(image, resource, session))
                 .toList();
@@ -260,10 +257,7 @@ final class NaiveAssignment {
         List<Session> left = nearest.stream()
                 .filter(session -> session.state() == SessionState.DISCONNECTED)
                 .toList();
-        List<Session> equals = left.isEmpty() ? nearest : left;
-        if (!Recount.decidesAnew(image)) {
-            return equals.stream().findFirst();
-        }
+
         List<Session> lastLeftFirst = left.stream()
                 .sorted(Comparator.<Session, LogTime>comparing(
                                 session -> session.status().since(), Comparator.reverseOrder())
@@ -315,10 +309,8 @@ final class NaiveAssignment {
         return within && (anywhere || address.equals(client.address()));
     }
 
-    /** In a site of the first release a lost session is nobody's before its host has shown it. */
     private static boolean isBack(StateImage image, Session session) {
-        return Recount.decidesAnew(image)
-                && Transition.host(image, session.host()).orElseThrow().status().state() == HostState.UP;
+        return Transition.host(image, session.host()).orElseThrow().status().state() == HostState.UP;
     }
 
     /** Both are applications, the pool shares sessions, nobody counts users, and the host may serve the other, too. */
@@ -328,10 +320,8 @@ final class NaiveAssignment {
         boolean ofApplication = image.resources().stream()
                 .filter(found -> isOf(found, session)
                         || (hasHelper && NaiveLaunches.counted(session).contains(found.id())))
-                .filter(found -> hasHelper
-                        || !Recount.decidesAnew(image)
-                        || isOpenThere
-                        || found.settings().limit().concurrentUserLimit() == 0)
+                .filter(found ->
+                        hasHelper || isOpenThere || found.settings().limit().concurrentUserLimit() == 0)
                 .anyMatch(found -> found.kind() == ResourceKind.APPLICATION);
         return Recount.pool(image, session.seat().pool()).settings().sessions().sessionSharing()
                 && ofApplication

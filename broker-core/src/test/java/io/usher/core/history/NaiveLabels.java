@@ -30,13 +30,13 @@ final class NaiveLabels {
         boolean isAnySound = suitable.stream().anyMatch(Found::isSound);
         boolean isAnyBelowCeiling =
                 suitable.stream().anyMatch(found -> found.isSound() && found.verdict() != Verdict.OVERLOADED);
-        boolean mustBeSound = isAnySound && Recount.decidesAnew(image);
+
         for (Label preferred : preferences(image, resource, command.client())) {
             List<Found> better = suitable.stream()
                     .filter(found -> labels(image, found.host()).contains(preferred))
                     .toList();
             if (better.stream()
-                    .filter(found -> !mustBeSound || found.isSound())
+                    .filter(found -> !isAnySound || found.isSound())
                     .filter(found -> !isAnyBelowCeiling || found.verdict() != Verdict.OVERLOADED)
                     .anyMatch(Found::mayTakeTheSession)) {
                 return numbered(image, pool, better);
@@ -83,7 +83,7 @@ final class NaiveLabels {
 
     /** In a pool that goes round, the score is the place among those that are left. */
     private static List<Found> numbered(StateImage image, PoolId pool, List<Found> hosts) {
-        if (Recount.method(image, Recount.pool(image, pool).settings()) != BalancingMethod.ROUND_ROBIN) {
+        if (Recount.pool(image, pool).settings().method() != BalancingMethod.ROUND_ROBIN) {
             return hosts;
         }
         List<Found> numbered = new ArrayList<>();

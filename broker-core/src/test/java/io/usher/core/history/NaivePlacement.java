@@ -67,7 +67,7 @@ final class NaivePlacement {
             List<Found> placeable = available.stream()
                     .filter(found -> found.verdict() == verdict)
                     .toList();
-            if (Recount.method(image, pool.settings()) == BalancingMethod.ROUND_ROBIN) {
+            if (pool.settings().method() == BalancingMethod.ROUND_ROBIN) {
                 inTurn(placeable, cursor(image, id), ordered);
             } else {
                 ordered.addAll(lowestFirst(placeable));
@@ -96,9 +96,7 @@ final class NaivePlacement {
         Verdict verdict = NaiveLaunches.forUser(
                 image, user, host.id(), closed(host).orElseGet(() -> verdictOfOwn(image, host, true)));
         boolean isPlaceable = verdict == Verdict.ELIGIBLE || verdict == Verdict.DEMOTED;
-        return isPlaceable && Recount.decidesAnew(image) && NaiveBindings.isHeldByOthers(image, host)
-                ? Verdict.OCCUPIED
-                : verdict;
+        return isPlaceable && NaiveBindings.isHeldByOthers(image, host) ? Verdict.OCCUPIED : verdict;
     }
 
     private static Optional<Verdict> closed(Host host) {
@@ -151,7 +149,7 @@ final class NaivePlacement {
             return Verdict.FULL;
         }
         int limit = Recount.pendingLogonLimit(image, host);
-        if (limit != 0 && Recount.guarded(image, host.id()) >= limit) {
+        if (limit != 0 && Recount.awaited(image, host.id()) >= limit) {
             return Verdict.LOGONS_PENDING;
         }
         return host.status().failures().failedLogons() >= 3 || NaiveHealth.isLastResort(image, host)
@@ -161,7 +159,7 @@ final class NaivePlacement {
 
     private static long score(StateImage image, Host host, PoolSettings settings) {
         long taken = Recount.taken(image, host.id());
-        return switch (Recount.method(image, settings)) {
+        return switch (settings.method()) {
             case RESOURCE_BASED -> ratios(image, host, settings);
             case ROUND_ROBIN -> 0;
             case LEAST_SESSIONS -> 100_000_000L * taken / Recount.weight(image, host);

@@ -51,7 +51,7 @@ final class NaiveQueue {
                 .orElse(own.size());
         for (QueueLeft left : t.events(QueueLeft.class)) {
             boolean isEarlier = own.contains(left.entry()) && left.entry().id().compareTo(entry.id()) < 0;
-            if (isEarlier && left.outcome() instanceof Refusal && Recount.decidesAnew(t.before())) {
+            if (isEarlier && left.outcome() instanceof Refusal) {
                 turn--;
             }
         }
@@ -90,7 +90,7 @@ final class NaiveQueue {
                     return Optional.of(entry);
                 }
             }
-            if (own.isEmpty() && Recount.decidesAnew(image) && isOwnHostFree(image, entry, pool)) {
+            if (own.isEmpty() && isOwnHostFree(image, entry, pool)) {
                 return Optional.of(entry);
             }
         }
@@ -101,8 +101,7 @@ final class NaiveQueue {
     private static boolean hasOwnHost(StateImage image, QueueEntry entry) {
         AssignSession again = AssignSession.of(entry.sessionRequest());
         Resource wanted = resource(image, entry);
-        return Recount.decidesAnew(image)
-                && !NaiveBindings.isNameless(image, again, wanted)
+        return !NaiveBindings.isNameless(image, again, wanted)
                 && NaiveBindings.own(image, again, wanted).isPresent();
     }
 
@@ -118,11 +117,9 @@ final class NaiveQueue {
                         .isPresent();
     }
 
-    /** The session that asking again would give; in a site of the first release nobody looks for it. */
+    /** The session that asking again would give. */
     private static Optional<Session> ownSession(StateImage image, QueueEntry entry, LogTime now) {
-        return image.site().filter(site -> site.featureLevel().value() > 1).isPresent()
-                ? NaiveAssignment.existing(image, AssignSession.of(entry.sessionRequest()), resource(image, entry), now)
-                : Optional.empty();
+        return NaiveAssignment.existing(image, AssignSession.of(entry.sessionRequest()), resource(image, entry), now);
     }
 
     /** Whether seats of the pool are free and others come first. */

@@ -18,7 +18,6 @@ import io.usher.core.model.audit.AuditEntry;
 import io.usher.core.model.audit.AuditForgotten;
 import io.usher.core.model.authority.RenewedKey;
 import io.usher.core.model.authority.Rotation;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.SignInFactor;
 import io.usher.core.model.factor.UserFactors;
 import io.usher.core.model.gateway.AcmeChallenge;
@@ -87,8 +86,6 @@ abstract class NaiveSecurity implements EventHandler {
         renewed = new ArrayList<>(image.rotation().renewed());
     }
 
-    abstract FeatureLevel level();
-
     /** Takes the entry over that the step left, if it left one: what is in it has its own invariant. */
     void takeAudit(Step step, StateImage after) {
         after.security().audit().stream()
@@ -144,7 +141,7 @@ abstract class NaiveSecurity implements EventHandler {
     public void handle(Event.CertificatesRevoked event) {
         RevokedHolder holder = event.holder();
         long over = holder.until().epochMillis() - Duration.ofDays(91).toMillis();
-        boolean forgets = level().value() < 4 || revoked.size() >= Limits.REVOKED_HOLDERS / 2;
+        boolean forgets = revoked.size() >= Limits.REVOKED_HOLDERS / 2;
         revoked.removeIf(other -> (forgets && other.until().epochMillis() <= over)
                 || (other.name() + " " + other.unit()).equals(holder.name() + " " + holder.unit()));
         revoked.add(holder);

@@ -101,17 +101,12 @@ final class NaiveTables extends NaiveSecurity {
         notifications = table(image.notifications().latest(), Notification::position);
     }
 
-    @Override
-    FeatureLevel level() {
-        return site.map(Site::featureLevel).orElse(FeatureLevel.FIRST);
-    }
-
     /** The answer window holds what was answered in the last 15 minutes. Histories are too short to fill it. */
     void remember(Step step, LogTime now, Reply reply) {
         step.request().ifPresent(request -> {
             answers.removeIf(answer -> now.epochMillis() - answer.answered().epochMillis() > 900_000);
-            answers.add(
-                    new RememberedAnswer(request, new StateDigest().fingerprint(step.command(), level()), now, reply));
+            answers.add(new RememberedAnswer(
+                    request, new StateDigest().fingerprint(step.command(), FeatureLevel.highest()), now, reply));
         });
     }
 

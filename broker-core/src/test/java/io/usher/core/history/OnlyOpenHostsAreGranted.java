@@ -25,10 +25,6 @@ final class OnlyOpenHostsAreGranted implements Invariant {
             assertThat(host.settings().logonControl()).isNotEqualTo(LogonControl.DISABLED);
             assertThat(session.isLoggingOff()).isFalse();
             assertThat(session.state()).isNotEqualTo(SessionState.ENDED);
-            if (!Recount.decidesAnew(t.before())) {
-                // Later on its host may be back and have yet to tell of it.
-                assertThat(session.state()).isNotEqualTo(SessionState.LOST);
-            }
         }
     }
 }

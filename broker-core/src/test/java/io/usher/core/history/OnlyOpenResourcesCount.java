@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.core.command.Answer;
 import io.usher.core.command.ExpireLeases;
 import io.usher.core.command.ReportInventory;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.InventoryEntry;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
@@ -28,9 +27,7 @@ final class OnlyOpenResourcesCount implements Invariant {
     @Override
     public void check(Transition t) {
         for (Session after : t.after().sessions()) {
-            if (!t.view().featureLevel().covers(FeatureLevel.LAUNCHES)) {
-                assertThat(after.launches()).isEmpty();
-            }
+
             assertThat(after.resources()).containsExactlyInAnyOrderElementsOf(NaiveLaunches.counted(after));
             assertThat(after.resources()).containsAll(after.runningResources());
             Transition.session(t.before(), after.id()).ifPresent(before -> checkChange(t, before, after));
@@ -68,8 +65,8 @@ final class OnlyOpenResourcesCount implements Invariant {
             assertThat(NaiveLaunches.counted(after)).isEqualTo(confirmed(t, before, report.get()));
         } else if (report.isEmpty() && after.state() != SessionState.PENDING) {
             NaiveLaunches.reservations(before).forEach(launch -> allowed.remove(launch.resource()));
-            boolean isFirstLevel = !Recount.decidesAnew(t.before());
-            assertThat(isFirstLevel || NaiveLaunches.counted(after).containsAll(allowed))
+
+            assertThat(NaiveLaunches.counted(after).containsAll(allowed))
                     .as("%s keeps %s", after.id(), allowed)
                     .isTrue();
         }

@@ -2,7 +2,6 @@ package io.usher.core.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.pool.HourlyUse;
 import io.usher.core.model.pool.HourlyUse.Occupancy;
@@ -16,10 +15,7 @@ final class PeaksMatchARecount implements Invariant {
 
     @Override
     public void check(Transition t) {
-        if (!t.view().featureLevel().covers(FeatureLevel.THIRD)) {
-            assertThat(t.after().usage()).isEmpty();
-            return;
-        }
+
         check(t, Optional.empty());
         t.after().pools().forEach(pool -> check(t, Optional.of(pool.id())));
     }

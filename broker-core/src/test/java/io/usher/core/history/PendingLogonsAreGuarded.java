@@ -14,7 +14,7 @@ final class PendingLogonsAreGuarded implements Invariant {
             int limit = Recount.pendingLogonLimit(
                     t.before(), Transition.host(t.before(), session.host()).orElseThrow());
             if (limit > 0) {
-                assertThat(Recount.guarded(t.after(), session.host()))
+                assertThat(Recount.awaited(t.after(), session.host()))
                         .as("logons on the way to %s after a grant", session.host())
                         .isLessThanOrEqualTo(limit);
             }

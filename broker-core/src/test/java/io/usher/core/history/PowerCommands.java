@@ -5,7 +5,6 @@ import io.usher.core.command.ControlHostPower;
 import io.usher.core.command.HostLoad;
 import io.usher.core.command.MarkHostOff;
 import io.usher.core.command.PermitPowerCall;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.ReportLoads;
 import io.usher.core.command.ReportPower;
 import io.usher.core.command.ReviewPower;
@@ -13,7 +12,6 @@ import io.usher.core.command.UpdateHost;
 import io.usher.core.command.UpdatePool;
 import io.usher.core.decide.power.PowerReview;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
@@ -46,9 +44,7 @@ final class PowerCommands {
     Command next(BrokerView view) {
         List<Host> powered =
                 view.hosts().stream().filter(host -> host.power().isPresent()).toList();
-        if (!view.featureLevel().covers(FeatureLevel.POWER) && chance.percent(30)) {
-            return new RaiseFeatureLevel(chance.percent(70) ? FeatureLevel.REVISED_POWER : FeatureLevel.POWER);
-        }
+
         if (PowerReview.isDue(view, view.now(), REVIEW) && chance.percent(40)) {
             return REVIEW;
         }

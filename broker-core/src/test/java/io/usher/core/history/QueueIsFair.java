@@ -13,7 +13,6 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.model.session.QueueEntryId;
 import io.usher.core.model.session.Session;
-import io.usher.core.model.session.SessionRequest;
 import io.usher.core.state.EndedWait;
 import io.usher.core.state.Limits;
 import io.usher.core.state.StateImage;
@@ -53,7 +52,8 @@ final class QueueIsFair implements Invariant {
         }
         if (t.step().command() instanceof AssignSession command && !t.isRepeated()) {
             t.events(QueueEntryChanged.class)
-                    .forEach(changed -> checkRequest(t, t.withGroups(command), changed.entry()));
+                    .forEach(changed -> assertThat(changed.entry().sessionRequest())
+                            .isEqualTo(t.withGroups(command).sessionRequest()));
         }
         for (QueueEntryChanged changed : t.events(QueueEntryChanged.class)) {
             assertThat(t.view().queueEntry(changed.entry().id())).contains(changed.entry());
@@ -94,16 +94,6 @@ final class QueueIsFair implements Invariant {
                 default -> assertThat(refusal.reason()).isNotNull();
             }
         }
-    }
-
-    /** In a site of the first release a place was for the client that had asked first. */
-    private static void checkRequest(Transition t, AssignSession command, QueueEntry entry) {
-        Optional<SessionRequest> first = t.before().waiting().entries().stream()
-                .filter(place -> place.id().equals(entry.id()))
-                .map(QueueEntry::sessionRequest)
-                .filter(request -> !Recount.decidesAnew(t.before()))
-                .findFirst();
-        assertThat(entry.sessionRequest()).isEqualTo(first.orElse(command.sessionRequest()));
     }
 
     private static void checkPlaces(StateImage image) {

@@ -36,10 +36,11 @@ class RandomHistoryTest {
 
     private static final int HISTORIES = Integer.getInteger("usher.histories", 6);
     private static final int STEPS = Integer.getInteger("usher.steps", 400);
+    private static final StateImage NEW_SITE = Stage.founded().image();
 
     @Test
     void everythingHoldsInTheUsualHistories() {
-        LongStream.rangeClosed(1, HISTORIES).forEach(seed -> run(StateImage.EMPTY, seed));
+        LongStream.rangeClosed(1, HISTORIES).forEach(seed -> run(NEW_SITE, seed));
     }
 
     @Test
@@ -47,39 +48,23 @@ class RandomHistoryTest {
         long first = Long.getLong("usher.seed", new Random().nextLong());
         int count = System.getProperty("usher.seed") == null ? HISTORIES : 1;
         System.out.println("Random histories from seed " + first + "; to run again: -Dusher.seed=" + first);
-        LongStream.range(0, count).forEach(offset -> run(StateImage.EMPTY, first + offset));
+        LongStream.range(0, count).forEach(offset -> run(NEW_SITE, first + offset));
     }
 
+    /** A site serves at this level while its programs are upgraded, and is raised on the way. */
     @Test
-    void everythingHoldsWithSessionHelpers() {
-        runAtLevel(4);
-    }
-
-    @Test
-    void everythingHoldsWithUnhealthyHosts() {
-        runAtLevel(5);
-    }
-
-    /** Other histories seldom reach the level that has the newest code. */
-    @Test
-    void everythingHoldsAtTheNewestLevel() {
-        runAtLevel(FeatureLevel.highest().value());
-    }
-
-    private static void runAtLevel(int level) {
+    void everythingHoldsDuringAnUpgrade() {
         Stage founded = Stage.empty();
-        founded.tell("FoundSite id=main featureLevel=" + level);
+        founded.tell("FoundSite id=main featureLevel=" + FeatureLevel.FLOOR);
         long first = Long.getLong("usher.seed", new Random().nextLong());
-        System.out.println(
-                "Histories at level " + level + " from seed " + first + "; to run again: -Dusher.seed=" + first);
+        System.out.println("Histories of upgrades from seed " + first + "; to run again: -Dusher.seed=" + first);
         LongStream.range(0, HISTORIES / 2).forEach(offset -> run(founded.image(), first + offset));
     }
 
     /** Other histories seldom get to a second batch. */
     @Test
     void everythingHoldsWhileSchedulesRoll() {
-        Stage founded = Stage.empty();
-        founded.tell("FoundSite id=main featureLevel=4");
+
         SortedSet<Integer> batches = new TreeSet<>();
         LongStream.rangeClosed(1, 3).forEach(seed -> {
             HistoryGenerator normal = new HistoryGenerator(seed);
@@ -90,14 +75,14 @@ class RandomHistoryTest {
                                 schedule.progress().batch().ifPresent(batch -> batches.add(batch.number())));
                 return schedules.oftenInstead(normal.next(view), view);
             };
-            failureOf(founded.image(), generator, 400, Invariants::all).ifPresent(Assertions::fail);
+            failureOf(NEW_SITE, generator, 400, Invariants::all).ifPresent(Assertions::fail);
         });
         assertThat(batches).contains(2);
     }
 
     @Test
     void everythingHoldsInASiteThatHasRunForAWhile() {
-        History before = new History(StateImage.EMPTY, List.of());
+        History before = new History(NEW_SITE, List.of());
         before.invent(new HistoryGenerator(3)::next, STEPS);
         StateImage full = CrowdedTable.of(before.image(), Limits.ENDED_SESSIONS);
         // Each step costs a walk through ten thousand ended sessions, so only a few.
@@ -110,7 +95,7 @@ class RandomHistoryTest {
         LongStream.rangeClosed(1, HISTORIES / 2).forEach(seed -> {
             HistoryGenerator normal = new HistoryGenerator(seed);
             ExtremeCommands extreme = new ExtremeCommands(seed);
-            failureOf(StateImage.EMPTY, view -> extreme.instead(normal.next(view), view), STEPS, Invariants::all)
+            failureOf(NEW_SITE, view -> extreme.instead(normal.next(view), view), STEPS, Invariants::all)
                     .ifPresent(Assertions::fail);
         });
     }
@@ -131,7 +116,7 @@ class RandomHistoryTest {
         });
         // Not every history brings somebody back; the first that does will do.
         Optional<String> failure = LongStream.rangeClosed(1, 100)
-                .mapToObj(seed -> failureOf(StateImage.EMPTY, new HistoryGenerator(seed)::next, STEPS, invariants))
+                .mapToObj(seed -> failureOf(NEW_SITE, new HistoryGenerator(seed)::next, STEPS, invariants))
                 .flatMap(Optional::stream)
                 .findFirst();
         assertThat(failure).isPresent();
@@ -145,7 +130,7 @@ class RandomHistoryTest {
 
     @Test
     void readsAnyStepAsItWasWritten() {
-        History history = new History(StateImage.EMPTY, List.of());
+        History history = new History(NEW_SITE, List.of());
         history.invent(new HistoryGenerator(5)::next, 1_000);
         assertThat(history.steps())
                 .allSatisfy(step ->

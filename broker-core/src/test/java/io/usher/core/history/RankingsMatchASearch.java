@@ -30,7 +30,7 @@ final class RankingsMatchASearch implements Invariant {
         for (Pool pool : t.after().pools()) {
             Ranking ranking = t.view().ranking(pool.id());
             List<Found> found = NaivePlacement.search(t.after(), pool.id());
-            List<CandidateVerdict> inOrder = Recount.method(t.after(), pool.settings()) == BalancingMethod.ROUND_ROBIN
+            List<CandidateVerdict> inOrder = pool.settings().method() == BalancingMethod.ROUND_ROBIN
                     ? ranking.after(t.view().cursor(pool.id()), ALL)
                     : ranking.best(ALL);
             assertThat(inOrder.stream().map(CandidateVerdict::host))
@@ -46,7 +46,7 @@ final class RankingsMatchASearch implements Invariant {
         for (Pool pool : t.after().pools()) {
             Ranking ranking = t.view().ranking(pool.id(), labels);
             List<Found> found = NaiveLabels.carrying(t.after(), pool.id(), labels);
-            boolean goesRound = Recount.method(t.after(), pool.settings()) == BalancingMethod.ROUND_ROBIN;
+            boolean goesRound = pool.settings().method() == BalancingMethod.ROUND_ROBIN;
             assertThat((goesRound ? ranking.after(t.view().cursor(pool.id()), ALL) : ranking.best(ALL))
                             .stream().map(CandidateVerdict::host))
                     .as("hosts of %s with %s", pool.id(), labels)

@@ -2,16 +2,12 @@ package io.usher.core.history;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.broker.Site;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostPolicy;
-import io.usher.core.model.pool.BalancingMethod;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
-import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceKind;
@@ -28,13 +24,6 @@ import java.util.function.Function;
 final class Recount {
 
     private Recount() {}
-
-    /** Whether the site has left the decisions of the first release behind. */
-    static boolean decidesAnew(StateImage image) {
-        return image.site()
-                .filter(site -> site.featureLevel().covers(FeatureLevel.REVISED_DECISIONS))
-                .isPresent();
-    }
 
     static List<Session> on(StateImage image, HostId host) {
         return image.sessions().stream()
@@ -58,13 +47,6 @@ final class Recount {
                 .filter(session -> session.status().state() == SessionState.PENDING)
                 .filter(session -> !session.grant().prelaunched())
                 .count();
-    }
-
-    /** Logons that the guard of a host counts: all in a site of the first release, afterwards who is awaited. */
-    static int guarded(StateImage image, HostId host) {
-        boolean isOfFirstRelease =
-                image.site().map(site -> site.featureLevel().value()).orElse(1) == 1;
-        return isOfFirstRelease ? pending(image, host) : awaited(image, host);
     }
 
     /** On the way, or confirmed after what the host's report shows. */
@@ -132,14 +114,14 @@ final class Recount {
         return times.stream()
                 .sorted()
                 .findFirst()
-                .map(time -> Math.max(time, awaitedUntil(image, session)))
+                .map(time -> Math.max(time, awaitedUntil(session)))
                 .map(LogTime::new);
     }
 
     /** Until when somebody who asked for the session may come to it; in a site of the first release nobody waited. */
-    private static long awaitedUntil(StateImage image, Session session) {
+    private static long awaitedUntil(Session session) {
         boolean isAskedFor = !session.grant().redeemed() && !session.grant().prelaunched();
-        return decidesAnew(image) && isAskedFor ? session.grant().leaseEnds().epochMillis() : 0;
+        return isAskedFor ? session.grant().leaseEnds().epochMillis() : 0;
     }
 
     /** When the binding goes if nobody uses it meanwhile; empty for one that is kept. */
@@ -179,9 +161,5 @@ final class Recount {
 
     static List<Host> hosts(StateImage image, PoolId pool) {
         return image.hosts().stream().filter(host -> host.pool().equals(pool)).toList();
-    }
-
-    static BalancingMethod method(StateImage image, PoolSettings settings) {
-        return settings.methodInEffect(image.site().map(Site::featureLevel).orElse(FeatureLevel.FIRST));
     }
 }

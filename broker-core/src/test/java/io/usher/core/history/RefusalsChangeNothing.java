@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.event.Event.DecisionRecorded;
-import io.usher.core.model.broker.FeatureLevel;
 import java.util.Set;
 
 /** A refusal writes nothing but the decision that explains it, and neither does an answer that is told again. */
@@ -23,18 +22,10 @@ final class RefusalsChangeNothing implements Invariant {
         if (t.isRepeated()) {
             assertThat(t.outcome().events()).isEmpty();
         } else if (t.outcome().reply() instanceof Refusal refusal) {
-            boolean explained = EXPLAINED.contains(refusal.reason()) || isKept(t);
+            boolean explained =
+                    EXPLAINED.contains(refusal.reason()) || t.asked().isPresent();
             assertThat(t.outcome().events()).hasSize(explained ? 1 : 0);
             assertThat(t.outcome().events()).allMatch(event -> event instanceof DecisionRecorded);
         }
-    }
-
-    /** From the third feature level on every refusal of a session is. */
-    private static boolean isKept(Transition t) {
-        return t.asked().isPresent()
-                && t.before()
-                        .site()
-                        .filter(site -> site.featureLevel().covers(FeatureLevel.THIRD))
-                        .isPresent();
     }
 }

@@ -7,7 +7,6 @@ import io.usher.core.command.RunScheduleStep;
 import io.usher.core.command.UpdateSchedule;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleAction;
 import io.usher.core.model.schedule.ScheduleId;
@@ -47,9 +46,7 @@ final class ScheduleCommands {
                 "UTC",
                 steps,
                 chance.percent(30),
-                chance.percent(view.featureLevel().covers(FeatureLevel.ROLLING_SCHEDULES) ? 60 : 5)
-                        ? chance.between(1, 2)
-                        : 0);
+                chance.percent(60) ? chance.between(1, 2) : 0);
         ScheduleId id = chance.oneOf(Names.SCHEDULES);
         Optional<LogPosition> etag = view.schedule(id).map(Schedule::created).filter(found -> chance.percent(50));
         return chance.percent(70) ? new CreateSchedule(id, settings) : new UpdateSchedule(id, etag, settings);

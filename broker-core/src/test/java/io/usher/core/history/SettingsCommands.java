@@ -20,7 +20,7 @@ final class SettingsCommands {
                 view -> admin.createPool(chance.oneOf(Names.POOLS)),
                 admin::updatePool,
                 view -> admin.deletePool(),
-                view -> admin.createResource(view, chance.oneOf(Names.RESOURCES)),
+                view -> admin.createResource(chance.oneOf(Names.RESOURCES)),
                 admin::updateResource,
                 view -> admin.deleteResource(),
                 view -> filters.createFolder(),

@@ -49,10 +49,9 @@ final class TicketsFitTheSession implements Invariant {
                 .map(before -> before.grant().prelaunched())
                 .orElse(true);
         AssignSession asked = t.asked().orElseThrow();
-        boolean isAwaited = Recount.decidesAnew(t.before())
-                && t.before().waiting().entries().stream()
-                        .anyMatch(place -> place.user().equals(asked.user())
-                                && place.resource().equals(asked.resource()));
+        boolean isAwaited = t.before().waiting().entries().stream()
+                .anyMatch(place ->
+                        place.user().equals(asked.user()) && place.resource().equals(asked.resource()));
         assertThat(session.grant().prelaunched()).isEqualTo(asked.prelaunch() && wasAhead && !isAwaited);
     }
 }

@@ -71,7 +71,7 @@ record Transition(Step step, StateImage before, Outcome outcome, StateImage afte
 
     /** What was asked for in this step, now or by the one who comes up in the queue; not what is told again. */
     Optional<AssignSession> asked() {
-        if (isRepeated() || !view.featureLevel().covers(step.command().needs())) {
+        if (isRepeated()) {
             return Optional.empty();
         }
         if (step.command() instanceof AdmitNext) {

@@ -12,7 +12,6 @@ final class Unserved {
     /** Whether the host said in this step that it could not let the user in, to brokers that believe it. */
     static boolean isReported(Transition t, Session before) {
         return !t.isRepeated()
-                && Recount.decidesAnew(t.before())
                 && t.outcome().reply() instanceof InventoryTaken
                 && t.step().command() instanceof ReportInventory inventory
                 && inventory.host().equals(before.host())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.power.Holiday;
 import io.usher.core.model.power.ScheduledMinimum;
 import io.usher.core.model.power.Timetable;
@@ -20,25 +21,25 @@ class HolidayTest {
 
     @ParameterizedTest
     @CsvSource({
-        "2027-05-06, 2027-05-06, 4",
-        "2028-02-28..2028-03-01, 2028-(02-28|02-29|03-01), 5",
-        "2027-12-31..2028-01-01, 2027-12-31|2028-01-01, 5",
-        "10-03, .*-10-03, 5",
-        "02-29, .*-02-29, 5",
-        "02-29..03-01, .*-(02-29|03-01), 5",
-        "12-30..01-01, .*-(12-30|12-31|01-01), 5"
+        "2027-05-06, 2027-05-06",
+        "2028-02-28..2028-03-01, 2028-(02-28|02-29|03-01)",
+        "2027-12-31..2028-01-01, 2027-12-31|2028-01-01",
+        "10-03, .*-10-03",
+        "02-29, .*-02-29",
+        "02-29..03-01, .*-(02-29|03-01)",
+        "12-30..01-01, .*-(12-30|12-31|01-01)"
     })
-    void suspendsTheMinimumOnItsDaysOnly(String holiday, String dates, int level) {
+    void suspendsTheMinimumOnItsDaysOnly(String holiday, String dates) {
         Timetable timetable =
                 new Timetable("", List.of(new ScheduledMinimum("daily 00:00-01:00", 1)), List.of(new Holiday(holiday)));
         Predicate<String> isHoliday = Pattern.compile(dates).asMatchPredicate();
 
         assertThat(LocalDate.EPOCH.datesUntil(LocalDate.of(2102, 1, 1)).filter(day -> {
-                    int minimum = timetable.minimumAt(new LogTime(day.toEpochDay() * 86_400_000), timetable.needs());
+                    int minimum =
+                            timetable.minimumAt(new LogTime(day.toEpochDay() * 86_400_000), FeatureLevel.highest());
                     return (minimum == 0) != isHoliday.test(day.toString());
                 }))
                 .isEmpty();
-        assertThat(timetable.needs().value()).isEqualTo(level);
     }
 
     @ParameterizedTest

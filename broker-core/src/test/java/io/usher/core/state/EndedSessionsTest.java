@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Ended sessions are forgotten in order, and what a host must still be told is not pushed out by what is settled. */
 class EndedSessionsTest {
 
-    private final Stage stage = Stage.empty();
+    private final Stage stage = Stage.founded();
 
     @BeforeEach
     void aHostThatWasLostWithSessions() {

@@ -61,7 +61,7 @@ class LimitsTest {
 
     @Test
     void limitsTheNumberOfGateways() {
-        stage.tell("FoundSite id=bremen featureLevel=4");
+        stage.tell("FoundSite id=bremen");
         for (int n = 0; n < Limits.GATEWAYS; n++) {
             assertFits(stage.tell("RegisterGateway version=1 id=gw" + n));
         }
@@ -71,7 +71,7 @@ class LimitsTest {
 
     @Test
     void hasRoomForTwoHundredCredentials() {
-        stage.tell("FoundSite id=bremen featureLevel=5");
+        stage.tell("FoundSite id=bremen");
         String create = "CreateCredential role=AUDITOR lifetime=60s keySha256=" + "1".repeat(64) + " authoritySha256="
                 + "a".repeat(64) + " id=";
         for (int n = 0; n < Limits.CREDENTIALS; n++) {
@@ -82,7 +82,7 @@ class LimitsTest {
 
     @Test
     void hasRoomForAHundredAcmeChallenges() {
-        stage.tell("FoundSite id=bremen featureLevel=4");
+        stage.tell("FoundSite id=bremen");
         String create = "CreateAcmeChallenge digest=" + "a".repeat(64) + " name=";
         for (int n = 0; n < Limits.ACME_CHALLENGES; n++) {
             assertFits(stage.tell(create + "desk" + n + ".example"));
@@ -139,7 +139,7 @@ class LimitsTest {
 
     @Test
     void hasRoomForAHundredRulesOfNotificationsAndKeepsTheLatestThousandNotifications() {
-        stage.tell("FoundSite id=main featureLevel=2");
+        stage.tell("FoundSite id=main");
         String rest = " measure=SEATS above=90 hold=0s";
         for (int n = 1; n < Limits.NOTIFICATION_RULES; n++) {
             stage.tell("SetNotificationRule id=n" + n + rest);
@@ -159,7 +159,7 @@ class LimitsTest {
 
     @Test
     void revokedHoldersAreBoundedUntilTheirCertificatesAreOver() {
-        stage.tell("FoundSite id=bremen featureLevel=3");
+        stage.tell("FoundSite id=bremen");
         for (int n = 1; n < Limits.REVOKED_HOLDERS; n++) {
             stage.tell("RevokeCertificates name=cn:h" + n + " unit=ou:agents");
         }
@@ -175,7 +175,7 @@ class LimitsTest {
 
     @Test
     void joinTokensAreBoundedAndThoseThatHaveEndedMakeRoom() {
-        stage.tell("FoundSite id=bremen featureLevel=3");
+        stage.tell("FoundSite id=bremen");
         String create = "CreateJoinToken purpose=BROKER secretSha256=" + "a".repeat(64);
         for (int n = 1; n < Limits.JOIN_TOKENS; n++) {
             stage.tell(create);
@@ -209,7 +209,7 @@ class LimitsTest {
 
     @Test
     void namesEachOrderOfAScheduleThatNoActionFitsFor() {
-        stage.tell("FoundSite id=main featureLevel=2");
+        stage.tell("FoundSite id=main");
         stage.tell("AssignSession user=anna resource=office");
         stage.tell("AssignSession user=ben resource=office");
         SessionId session = stage.image().sessions().get(0).id();
@@ -230,7 +230,7 @@ class LimitsTest {
 
     @Test
     void hasRoomForTwentyThousandHosts() {
-        stage.tell("FoundSite id=main featureLevel=3");
+        stage.tell("FoundSite id=main");
         StateImage image = stage.image();
         Host host = image.hosts().get(0);
         List<Host> hosts = filled(
@@ -296,7 +296,7 @@ class LimitsTest {
 
     @Test
     void hasRoomForAHundredFurtherResourcesInASession() {
-        stage.tell("FoundSite id=main featureLevel=2");
+        stage.tell("FoundSite id=main");
         stage.tell("AssignSession user=anna resource=office");
         for (int n = 1; n < Limits.FURTHER_RESOURCES; n++) {
             open("further" + n);

@@ -243,7 +243,7 @@ class NewSiteTest {
     @Test
     void opensTheBatchOfARollingScheduleAndTakesNoOther() {
         Stage stage = Stage.empty();
-        stage.tell("FoundSite id=main featureLevel=4");
+        stage.tell("FoundSite id=main");
         stage.tell("CreatePool id=desks");
         stage.tell("RegisterHost id=h1 pool=desks agentInstance=first endpoint=h1:3389");
         stage.tell("RegisterHost id=h2 pool=desks agentInstance=first endpoint=h2:3389");

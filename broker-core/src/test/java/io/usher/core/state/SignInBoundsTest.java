@@ -7,7 +7,6 @@ import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.FoundSite;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
@@ -32,8 +31,7 @@ class SignInBoundsTest {
     private int index;
 
     SignInBoundsTest() {
-        apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
-        apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
+        apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
     }
 
     @Test

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.usher.core.Broker;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.transcript.Transcript.Block;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,6 +24,10 @@ class BrokerTranscriptTest {
 
     static List<Transcript> stories() {
         return Transcript.all();
+    }
+
+    static Stream<Transcript> storiesOfToday() {
+        return stories().stream().filter(story -> !story.isForReplay());
     }
 
     @ParameterizedTest
@@ -42,6 +48,14 @@ class BrokerTranscriptTest {
         List<Block> restored =
                 new Narrator(broker -> Broker.restore(broker.image()), (step, outcome) -> {}).tell(story);
         assertThat(restored).isEqualTo(normal);
+    }
+
+    @ParameterizedTest
+    @MethodSource("storiesOfToday")
+    void runsAtTheNewestLevelUnlessItIsForReplay(Transcript story) {
+        Narrator narrator = new Narrator(broker -> broker, (step, outcome) -> {});
+        narrator.tell(story);
+        assertThat(narrator.level()).isEqualTo(FeatureLevel.highest());
     }
 
     private static void requireSame(Transcript story, List<Block> found) {

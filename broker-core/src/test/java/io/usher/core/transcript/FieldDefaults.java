@@ -59,7 +59,7 @@ final class FieldDefaults {
             Map.entry(Optional.class, Optional.empty()),
             Map.entry(OptionalInt.class, OptionalInt.empty()),
             Map.entry(List.class, List.of()),
-            Map.entry(FeatureLevel.class, FeatureLevel.FIRST),
+            Map.entry(FeatureLevel.class, FeatureLevel.highest()),
             Map.entry(LogPosition.class, LogPosition.NONE),
             Map.entry(ResourceKind.class, ResourceKind.DESKTOP),
             Map.entry(ResourceState.class, ResourceState.ENABLED));

@@ -2,6 +2,7 @@ package io.usher.core.transcript;
 
 import io.usher.core.Broker;
 import io.usher.core.Outcome;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.state.SeatCount;
 import io.usher.core.transcript.Transcript.Block;
@@ -29,8 +30,12 @@ public final class Narrator {
         this.listener = listener;
     }
 
-    /** The story with what was found in place of what is expected. */
+    /**
+     * The story with what was found in place of what is expected. A story that does not found its site begins in one at
+     * the newest feature level.
+     */
     public List<Block> tell(Transcript story) {
+        broker = story.foundsItsSite() ? Broker.empty() : Stage.newSite();
         List<Block> found = new ArrayList<>();
         for (Block block : story.blocks()) {
             try {
@@ -40,6 +45,11 @@ public final class Narrator {
             }
         }
         return found;
+    }
+
+    /** The feature level that the story has reached. */
+    FeatureLevel level() {
+        return broker.view().featureLevel();
     }
 
     private List<String> tell(Block block) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * A story as a text file: remarks, steps ({@code >}) and questions ({@code ?}), and below each what is expected.
  *
- * @param name of the file
+ * @param name of the file, with its folder below {@link #FOLDER}
  * @param blocks in order
  */
 public record Transcript(String name, List<Block> blocks) {
@@ -45,7 +45,7 @@ public record Transcript(String name, List<Block> blocks) {
 
     /** All stories in order of name. */
     public static List<Transcript> all() {
-        try (Stream<Path> files = Files.list(FOLDER)) {
+        try (Stream<Path> files = Files.walk(FOLDER)) {
             return files.filter(file -> file.toString().endsWith(".txt"))
                     .sorted()
                     .map(Transcript::read)
@@ -57,7 +57,7 @@ public record Transcript(String name, List<Block> blocks) {
 
     private static Transcript read(Path file) {
         try {
-            return parse(file.getFileName().toString(), Files.readAllLines(file));
+            return parse(FOLDER.relativize(file).toString(), Files.readAllLines(file));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -74,6 +74,15 @@ public record Transcript(String name, List<Block> blocks) {
             }
         }
         return new Transcript(name, blocks);
+    }
+
+    /** Whether the story pins a rule of an earlier feature level, which only the replay of old logs still needs. */
+    boolean isForReplay() {
+        return name.startsWith("replay/");
+    }
+
+    boolean foundsItsSite() {
+        return blocks.stream().anyMatch(block -> block.isStep() && block.input().contains(" FoundSite "));
     }
 
     private static boolean isExpectation(String line) {

@@ -2,7 +2,6 @@ package io.usher.core.model.audit;
 
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.Origin;
 
 /**
@@ -13,9 +12,6 @@ import io.usher.core.model.security.Origin;
  *     changes by the brokers themselves
  */
 public record Authorship(LogTime at, String by) {
-
-    /** Releases of lower levels do not record it. */
-    public static final FeatureLevel LEVEL = new FeatureLevel(2);
 
     public Authorship {
         Identifier.requireText("identity", by, Origin.MAX_IDENTITY);

@@ -17,6 +17,12 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Changes some decisions of version 0.1; replicas must agree on the position from which they apply. */
     public static final FeatureLevel REVISED_DECISIONS = new FeatureLevel(2);
 
+    /** The site keeps when a broker came, and who configured it last. */
+    public static final FeatureLevel AUTHORSHIP = new FeatureLevel(2);
+
+    /** Log time can be set. */
+    public static final FeatureLevel SET_LOG_TIME = new FeatureLevel(4);
+
     /** Further corrected decisions and commands that level 2 does not know. */
     public static final FeatureLevel THIRD = new FeatureLevel(3);
 

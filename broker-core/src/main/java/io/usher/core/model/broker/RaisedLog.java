@@ -15,9 +15,6 @@ import java.util.Optional;
  */
 public record RaisedLog(LogLevel level, String category, Duration lasting, Optional<LogTime> until) {
 
-    /** Releases of lower levels do not know it. */
-    public static final FeatureLevel NEEDED = new FeatureLevel(2);
-
     private static final int MAX_CATEGORY = 128;
 
     public RaisedLog {

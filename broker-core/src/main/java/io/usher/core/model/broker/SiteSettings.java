@@ -53,11 +53,6 @@ public record SiteSettings(
         this(hostLease, lostAfter, hosts, reconnectMatch, userLimit, List.of());
     }
 
-    /** The feature level that a site must have for these settings. */
-    public FeatureLevel needs() {
-        return userDomains.equals(UserDomains.DROPPED) ? FeatureLevel.FIRST : FeatureLevel.THIRD;
-    }
-
     /** The same settings with another meaning of the domains of users. */
     public SiteSettings with(UserDomains domains) {
         return new SiteSettings(hostLease, lostAfter, hosts, reconnectMatch, userLimit, clientZones, domains);

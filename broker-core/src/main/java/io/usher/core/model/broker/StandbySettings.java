@@ -16,9 +16,6 @@ public record StandbySettings(boolean standby, Optional<Duration> standInAfter) 
     /** Longer than the restart of a machine. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Releases of lower levels have no standbys. */
-    public static final FeatureLevel LEVEL = new FeatureLevel(2);
-
     /** The default: a broker with a vote. */
     public static final StandbySettings VOTES = new StandbySettings(false, Optional.empty());
 
@@ -35,10 +32,5 @@ public record StandbySettings(boolean standby, Optional<Duration> standInAfter) 
     /** How long a voter must have been missing. */
     public Duration timeout() {
         return standInAfter.orElse(DEFAULT_TIMEOUT);
-    }
-
-    /** The feature level that the site must have. */
-    public FeatureLevel needs() {
-        return equals(VOTES) ? FeatureLevel.FIRST : LEVEL;
     }
 }

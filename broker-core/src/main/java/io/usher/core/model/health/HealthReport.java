@@ -1,7 +1,6 @@
 package io.usher.core.model.health;
 
 import io.usher.core.model.Range;
-import io.usher.core.model.broker.FeatureLevel;
 import java.util.List;
 
 /**
@@ -20,29 +19,5 @@ public record HealthReport(List<HealthProblem> problems, List<LogonResult> logon
         logons = List.copyOf(logons);
         Range.require("number of health problems", problems.size(), 0, MAX_PROBLEMS);
         Range.require("number of logon results", logons.size(), 0, MAX_LOGONS);
-    }
-
-    /** The same report in the terms of a feature level. */
-    public HealthReport at(FeatureLevel level) {
-        return level.covers(FeatureLevel.MORE_CAUSES)
-                ? this
-                : new HealthReport(
-                        problems.stream().map(HealthReport::withEarlierCause).toList(),
-                        logons.stream()
-                                .map(logon -> new LogonResult(logon.session(), logon.outcome()))
-                                .toList());
-    }
-
-    private static HealthProblem withEarlierCause(HealthProblem problem) {
-        return problem.cause() == HealthCause.NOT_SET_UP
-                ? new HealthProblem(HealthCause.SESSION_MANAGER_DOWN, problem.detail())
-                : problem;
-    }
-
-    public FeatureLevel needs() {
-        return problems.stream().anyMatch(problem -> problem.cause() == HealthCause.NOT_SET_UP)
-                        || logons.stream().anyMatch(logon -> logon.cause().isPresent())
-                ? FeatureLevel.MORE_CAUSES
-                : FeatureLevel.HEALTH;
     }
 }

@@ -164,15 +164,4 @@ public record PoolSettings(
                 ? BalancingMethod.DEPTH_FIRST
                 : method;
     }
-
-    /** The feature level that a site must have for them. */
-    public FeatureLevel needs() {
-        if (powerPolicy().maxMachines() > 0) {
-            return FeatureLevel.TEMPLATES;
-        }
-        if (sessions.idleTimeout().isPresent()) {
-            return FeatureLevel.IDLE_TIMEOUT;
-        }
-        return power.map(policy -> policy.timetable().needs()).orElse(FeatureLevel.FIRST);
-    }
 }

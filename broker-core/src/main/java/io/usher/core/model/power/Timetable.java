@@ -32,11 +32,6 @@ public record Timetable(String zone, List<ScheduledMinimum> minimums, List<Holid
         holidays = List.copyOf(holidays);
     }
 
-    /** The feature level from which the log may contain it. */
-    public FeatureLevel needs() {
-        return holidays.stream().allMatch(Holiday::isSingleDate) ? FeatureLevel.POWER : FeatureLevel.REVISED_POWER;
-    }
-
     /** The minimum at a time to which the offset of the zone was added. */
     public int minimumAt(LogTime localTime, FeatureLevel level) {
         return minimums.stream()

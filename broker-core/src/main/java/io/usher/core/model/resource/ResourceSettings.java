@@ -3,7 +3,6 @@ package io.usher.core.model.resource;
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.Range;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import java.util.List;
@@ -101,16 +100,5 @@ public record ResourceSettings(
                 Optional.empty(),
                 Filter.NONE,
                 List.of());
-    }
-
-    /** The minimum feature level of a site with these settings. */
-    public FeatureLevel needs() {
-        if (!devices.equals(ClientDevices.NONE)) {
-            return FeatureLevel.CLIENT_DEVICES;
-        }
-        if (!blockedTransfers.isEmpty()) {
-            return FeatureLevel.SECURITY;
-        }
-        return icon.isPresent() ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
 }

@@ -4,7 +4,6 @@ import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.Range;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.PoolId;
 import java.util.List;
 import java.util.Optional;
@@ -94,13 +93,5 @@ public record ScheduleSettings(
                 .map(ScheduleStep::action)
                 .noneMatch(action ->
                         action == ScheduleAction.ENABLE || (isUntilRestart && action == ScheduleAction.REBOOT));
-    }
-
-    /** The feature level that a site must have for it: earlier releases cannot parse a certain weekday of a month. */
-    public FeatureLevel needs() {
-        if (isRolling()) {
-            return FeatureLevel.ROLLING_SCHEDULES;
-        }
-        return recurrence.contains("#") ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
 }

@@ -1,7 +1,5 @@
 package io.usher.core.model.security;
 
-import io.usher.core.model.broker.FeatureLevel;
-
 /** A role of a caller, which decides what it may do. */
 public enum Role {
     /** Everything except acting as a host's agent. */
@@ -20,13 +18,4 @@ public enum Role {
     PORTAL,
     /** Reads the access record with the names in it, and nothing else. */
     REPORTER;
-
-    /** The feature level from which brokers know the role. */
-    public FeatureLevel needs() {
-        return switch (this) {
-            case PORTAL -> FeatureLevel.THIRD;
-            case REPORTER -> FeatureLevel.LAUNCHES;
-            case ADMIN, OPERATOR, AUDITOR, AGENT, GATEWAY, CLIENT -> FeatureLevel.FIRST;
-        };
-    }
 }

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.usher.core.command.Command;
 import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.Refusal;
-import io.usher.core.command.SignOutUser;
-import io.usher.core.command.SkipRenewals;
+import io.usher.core.command.SetLogTime;
+import io.usher.core.command.UpdateSiteConfig;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.security.UserName;
 import io.usher.node.replication.AttemptFailure;
 import io.usher.node.replication.AttemptResult;
 import io.usher.node.replication.Committed;
@@ -32,8 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A broker that has just restarted may not have applied the entry that raised the feature level. */
 class StaleFeatureLevelTest {
 
-    private static final Command LEVEL_THREE = new SignOutUser(new UserName("vera"));
-    private static final Command LEVEL_FOUR = new SkipRenewals();
+    private static final Command LEVEL_FOUR = new SetLogTime(LogTime.ZERO);
+    private static final Command LEVEL_FIVE = new UpdateSiteConfig(Optional.empty(), List.of(), 1);
 
     @TempDir
     private Path folder;
@@ -43,14 +43,14 @@ class StaleFeatureLevelTest {
         try (TestSite site = new TestSite(folder, 3, TestSite.RARE_SNAPSHOTS)) {
             Replication behind = restartAloneAfterUpgrade(site);
 
-            CompletionStage<Committed> supported = submit(behind, LEVEL_THREE);
-            CompletionStage<Committed> unsupported = submit(behind, LEVEL_FOUR);
+            CompletionStage<Committed> supported = submit(behind, LEVEL_FOUR);
+            CompletionStage<Committed> unsupported = submit(behind, LEVEL_FIVE);
             site.startAll();
 
             assertThat(join(supported).reply()).isNotInstanceOf(Refusal.class);
             assertThatThrownBy(() -> join(unsupported))
                     .hasCauseInstanceOf(FeatureLevelException.class)
-                    .hasMessageContaining("the site is at 3");
+                    .hasMessageContaining("the site is at 4");
         }
     }
 
@@ -59,19 +59,19 @@ class StaleFeatureLevelTest {
         try (TestSite site = new TestSite(folder, 3, TestSite.RARE_SNAPSHOTS)) {
             Replication behind = restartAloneAfterUpgrade(site);
             var command = new ForwardedCommand(
-                    CommandCodec.encode(new Proposal(Optional.empty(), LEVEL_THREE)), Deadline.after(LIMIT));
+                    CommandCodec.encode(new Proposal(Optional.empty(), LEVEL_FOUR)), Deadline.after(LIMIT));
 
             assertThat(join(behind.endpoint().submit(List.of(command))))
                     .containsExactly(new AttemptResult.Failed(AttemptFailure.NOT_PRIMARY));
         }
     }
 
-    /** Returns a broker that missed the upgrade to level 3, and cannot catch up until the others start. */
+    /** Returns a broker that missed the upgrade to level 4, and cannot catch up until the others start. */
     private static Replication restartAloneAfterUpgrade(TestSite site) {
         site.prepare(site.awaitPrimary(), 0);
         BrokerId behind = site.awaitSecondary();
         site.stop(behind);
-        site.commit(site.awaitPrimary(), new RaiseFeatureLevel(FeatureLevel.THIRD));
+        site.commit(site.awaitPrimary(), new RaiseFeatureLevel(FeatureLevel.SET_LOG_TIME));
         site.ids().stream().filter(id -> !id.equals(behind)).forEach(site::stop);
         return site.start(behind, false);
     }
