@@ -22,6 +22,7 @@ import io.usher.node.testing.SourceTree;
 import io.usher.proto.internal.v1.Envelope;
 import io.usher.proto.internal.v1.LogEntry;
 import io.usher.proto.internal.v1.SnapshotRecord;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -50,13 +51,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FrozenLevelTest {
 
     /** The release whose brokers may share a log with this build. Only its protos are kept. */
-    private static final Release LAST = new Release("e6b79fcb", new FeatureLevel(6), 0);
+    private static final Release LAST = new Release("e6b79fcb", new FeatureLevel(6), 1_044);
 
     static List<Release> releases() {
         return List.of(
                 new Release("6e275b98", new FeatureLevel(3), 288),
                 new Release("6f825482", new FeatureLevel(4), 360),
-                new Release("f76a8454", new FeatureLevel(5), 336));
+                new Release("f76a8454", new FeatureLevel(5), 336),
+                LAST);
     }
 
     /** @param digests how many its histories have */
@@ -88,6 +90,7 @@ class FrozenLevelTest {
                     broker = Broker.empty();
                     history = line;
                 }
+                case "snapshot" -> broker = restored(fields[1]);
                 case "entry" -> apply(broker, fields);
                 case "digest" -> {
                     assertThat(broker.view().featureLevel()).isEqualTo(release.level());
@@ -119,6 +122,11 @@ class FrozenLevelTest {
                     .as("what the release cannot read, although needs() allows it at its level, in %s", command)
                     .isEmpty();
         }
+    }
+
+    private static Broker restored(String snapshot) throws IOException {
+        InputStream bytes = new ByteArrayInputStream(HexFormat.of().parseHex(snapshot));
+        return Broker.restore(SnapshotReader.readOfAnySite(bytes).image());
     }
 
     /** Applies a line {@code entry INDEX ORDINAL HEX}. */

@@ -33,7 +33,8 @@ class PreviousReleaseTest {
         "release-513e58f, 2",
         "release-6e275b98, 3",
         "release-6f825482, 4",
-        "release-f76a8454, 5"
+        "release-f76a8454, 5",
+        "release-e6b79fcb, 6"
     })
     void readsItsSnapshotAsTheSameStateAndWritesTheSameBytes(String release, int level) throws IOException {
         byte[] snapshot = bytes(release + "/snapshot.hex");
@@ -48,7 +49,13 @@ class PreviousReleaseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"release-513e58f, 2", "release-6e275b98, 3", "release-6f825482, 4", "release-f76a8454, 5"})
+    @CsvSource({
+        "release-513e58f, 2",
+        "release-6e275b98, 3",
+        "release-6f825482, 4",
+        "release-f76a8454, 5",
+        "release-e6b79fcb, 6"
+    })
     void writesItsCommandsWithTheSameBytes(String release, int level) throws IOException {
         byte[] written = bytes(release + "/entry.hex");
         LogEntryCodec.Entry entry = LogEntryCodec.decode(ByteBuffer.wrap(written));
