@@ -8,6 +8,9 @@ import io.usher.core.state.StateImage;
 import io.usher.node.cli.CommandEnvironment;
 import io.usher.node.command.local.Backups;
 import io.usher.node.command.local.ProcessStarters;
+import io.usher.node.enrollment.EnrollmentClient;
+import io.usher.node.enrollment.EnrollmentClient.JoinRequest;
+import io.usher.node.enrollment.JoinTokenText;
 import io.usher.node.factor.Totp;
 import io.usher.node.pki.Authority;
 import io.usher.node.pki.Holder;
@@ -34,8 +37,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Steps of {@code make} that no command offers: ca FOLDER, certificates FOLDER, code FOLDER, digest STORE FILE, and
- * answers FOLDER.
+ * Steps of {@code make} that no command offers: ca FOLDER, certificates FOLDER, code FOLDER, digest STORE FILE,
+ * join FOLDER NAME TOKEN, and answers FOLDER.
  */
 final class SiteFixtures {
 
@@ -45,7 +48,7 @@ final class SiteFixtures {
             "decision list", "queue list", "scaling list", "audit list", "token list", "pool usage",
             "security get", "branding get", "gateway list", "sign-in list", "second-factor list", "credential list");
 
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         Path folder = Files.createDirectories(Path.of(arguments[1]));
         switch (arguments[0]) {
             case "ca" ->
@@ -55,6 +58,9 @@ final class SiteFixtures {
                 String secret = Files.readString(folder.resolve("totp-secret.txt")).strip();
                 System.out.println(Totp.code(BaseEncoding.base32().decode(secret), Totp.step(Instant.now())));
             }
+            case "join" ->
+                new EnrollmentClient(JoinTokenText.parse(arguments[3]), folder)
+                        .join(new JoinRequest(arguments[2], List.of(), Optional.empty()), Duration.ofMinutes(1));
             case "answers" -> writeAnswers(folder);
             case "digest" -> Files.writeString(Path.of(arguments[2]), digestOfStore(folder) + "\n");
             default -> throw new IllegalArgumentException("unknown step: " + arguments[0]);
