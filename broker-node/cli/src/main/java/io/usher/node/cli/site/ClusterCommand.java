@@ -15,12 +15,7 @@ import io.usher.proto.v1.GetBrokerStatusRequest;
 import io.usher.proto.v1.GetBrokerStatusResponse;
 import io.usher.proto.v1.GetClusterStatusRequest;
 import io.usher.proto.v1.GetClusterStatusResponse;
-import io.usher.proto.v1.SiteCondition;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 
@@ -56,38 +51,13 @@ public final class ClusterCommand extends CommandGroup {
             return response.getHasQuorum() ? ExitCode.DONE : ExitCode.UNAVAILABLE;
         }
 
-        private static List<String> warnings(GetClusterStatusResponse response) {
-            return response.getConditionsCount() == 0
-                    ? warningsOfEarlierRelease(response)
-                    : response.getConditionsList().stream()
-                            .map(SiteCondition::getMessage)
-                            .toList();
-        }
-
-        /** All brokers report the same about their site, so each text stands once with the names of its brokers. */
-        private static List<String> warningsOfEarlierRelease(GetClusterStatusResponse response) {
-            List<String> warnings = new ArrayList<>();
-            Map<String, String> reporters = new LinkedHashMap<>();
-            for (BrokerStatus status : response.getBrokersList()) {
-                if (!status.getError().isEmpty()) {
-                    warnings.add(status.getBroker() + ": " + status.getError());
-                }
-                status.getWarningsList()
-                        .forEach(warning ->
-                                reporters.merge(warning, status.getBroker(), (others, one) -> others + ", " + one));
-            }
-            warnings.addAll(response.getWarningsList());
-            reporters.forEach((warning, brokers) -> warnings.add(brokers + ": " + warning));
-            return warnings;
-        }
-
         private void remarks(GetClusterStatusResponse response, Printer printer) {
             PrintWriter err = spec().commandLine().getErr();
             if (printer.isForPeople()) {
                 if (response.hasSharedAddress()) {
                     printer.line(SharedAddressCommands.describe(response.getSharedAddress()));
                 }
-                warnings(response).forEach(warning -> err.println("warning: " + warning));
+                response.getConditionsList().forEach(found -> err.println("warning: " + found.getMessage()));
             }
             if (!response.getHasQuorum()) {
                 err.println("error: the site has no quorum; no majority of its voting brokers follows one"
