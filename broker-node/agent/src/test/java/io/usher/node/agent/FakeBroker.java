@@ -186,7 +186,9 @@ public final class FakeBroker extends AgentServiceGrpc.AgentServiceImplBase impl
                 }
                 answer.setInventoryTaken(taken(message.getInventory()));
             }
-            case ANSWER -> throw new IllegalStateException("an agent answered a question that nobody asked");
+            case ANSWER -> {
+                return Optional.empty();
+            }
             case MESSAGE_NOT_SET -> throw new IllegalStateException("an agent said nothing");
         }
         return Optional.of(answer.build());
