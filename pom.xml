@@ -76,7 +76,7 @@
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <unboundid.version>7.0.6</unboundid.version>
     <uplot.version>1.6.30</uplot.version>
-    <vertx.version>5.2.5</vertx.version>
+    <vertx.version>5.2.4</vertx.version>
 
     <!-- What generates code. Not every gRPC generator is published for Linux: see proto/README.md. -->
     <protoc-gen-grpc-java.version>1.85.1</protoc-gen-grpc-java.version>
