@@ -85,18 +85,18 @@ async function aMistypedNameLeadsToTheUser(page, site) {
 }
 
 async function aWarningLinksToTheFieldThatEndsIt(page, site) {
-  // Only a site with roles warns of its security settings.
-  const grant = { identity: "cn:olga", role: "ROLE_OPERATOR" };
-  await site.call("RoleService/GrantRole", grant);
+  const updateMask = "secondFactorRequired";
+  await site.call("SiteService/UpdateSecuritySettings",
+    { securitySettings: { secondFactorRequired: true }, updateMask });
   await visit(page, "Overview");
-  const warning = page.getByRole("link", { name: /then set “Strict mode” under Settings/, includeHidden: true });
+  const warning = page.getByRole("link", { name: /set “Self-enrollment ends on” under Settings/, includeHidden: true });
   await warning.waitFor({ state: "attached" });
   await page.getByRole("region", { name: "Site health" }).locator("details")
     .evaluateAll((all) => all.forEach((details) => details.toggleAttribute("open", true)));
   await fitsEverywhere(page, "linked-warning");
   await warning.click();
   await page.getByRole("button", { name: "Edit security settings" }).waitFor();
-  await site.call("RoleService/RevokeRole", grant);
+  await site.call("SiteService/UpdateSecuritySettings", { securitySettings: {}, updateMask });
 }
 
 export const GUIDANCE = [

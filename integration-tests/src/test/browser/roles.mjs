@@ -44,8 +44,6 @@ await withHeadlessShell(async (browser) => {
   await olga.getByRole("heading", { name: "Sign in" }).waitFor();
   await call(alice, "RoleService/GrantRole", { identity: "cn:olga", role: "ROLE_AUDITOR" });
   assert.deepEqual(await offered(olga, "auditor"), ["Audit log"]);
-  await call(alice, "SiteService/UpdateSecuritySettings",
-    { securitySettings: { restrictAuditors: true }, updateMask: "restrictAuditors" });
   await lookUpAUser(olga);
   await alice.goto(`${address}#view=roles`);
   await alice.reload();

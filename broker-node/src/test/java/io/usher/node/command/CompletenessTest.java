@@ -37,7 +37,7 @@ class CompletenessTest {
             "site update --display-name x",
             "site upgrade --yes",
             "security get",
-            "security update --no-strict",
+            "security update --no-host-account-roles",
             "site export-settings",
             "site copy-settings --from 127.0.0.1:1",
             "export folders",

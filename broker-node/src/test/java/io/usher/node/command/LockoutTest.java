@@ -63,13 +63,6 @@ class LockoutTest {
     }
 
     @Test
-    void aFileCannotTurnOffTheGuardForItself() throws IOException {
-        isRefused(apply("{admin: ['cn:alice'], agent: ['ou:agents']}\nsecurity: {prevent-lockouts: false}"), NO_PORTAL);
-
-        assertThat(broker.view().securitySettings().preventLockouts()).isTrue();
-    }
-
-    @Test
     void revertingAGrantIsARevocation() throws IOException {
         String granted = succeeds("role grant gateway ou:gateways -o json").out();
         String revision =

@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The section security of settings files and copies, at each feature level. */
 class SecurityInFilesTest {
 
-    private static final String PROTECTED =
-            "security update --strict --second-factor required --enroll-until 2027-03-01";
+    private static final String PROTECTED = "security update  --second-factor required --enroll-until 2027-03-01";
 
     @TempDir
     private Path folder;
@@ -56,19 +55,6 @@ class SecurityInFilesTest {
                             + Files.writeString(folder.resolve("old.json"), "{\"site\": {}}"));
 
             assertThat(security(broker)).isEqualTo(before);
-        }
-    }
-
-    @Test
-    void anExportSaysWhatANewSiteWouldHaveOnAndAResetTurnsItOn() throws IOException {
-        try (SampleBroker broker = at(6)) {
-            assertThat(succeeds(broker, "export").out())
-                    .startsWith("# Not included: secrets")
-                    .contains("  strict: false\n");
-
-            succeeds(broker, apply("security:\n  strict:"));
-
-            assertThat(security(broker).strict()).isTrue();
         }
     }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a join token and a certificate are good for on a strict site. */
+/** What a join token and a certificate are good for. */
 class StrictEnrollmentTest {
 
     @TempDir
@@ -50,7 +50,6 @@ class StrictEnrollmentTest {
         administrator = Map.of("HOME", folder.resolve("home").toString());
         usher("login " + broker.address() + " --ca " + alice.authority() + " --cert " + alice.clientCertificate()
                 + " --key " + alice.clientKey());
-        usher("security update --strict");
     }
 
     @AfterAll
@@ -147,13 +146,6 @@ class StrictEnrollmentTest {
         assertThat(caller(person).getRolesList()).containsExactly(Role.ROLE_ADMIN, Role.ROLE_REPORTER);
         assertThat(caller(machine).getRolesList()).isEmpty();
         assertThat(caller(namesake).getRolesList()).isEmpty();
-
-        usher("security update --no-strict");
-        try {
-            assertThat(caller(machine).getRolesList()).containsExactly(Role.ROLE_ADMIN, Role.ROLE_REPORTER);
-        } finally {
-            usher("security update --strict");
-        }
     }
 
     @Test

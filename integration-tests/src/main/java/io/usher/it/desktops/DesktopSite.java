@@ -121,9 +121,10 @@ final class DesktopSite {
         usher.run("host", "update", host.name(), "--route=direct=" + endpoint);
     }
 
-    /** Gives the desktop a name for its tile, and makes a user an administrator. */
+    /** Gives the desktop a name for its tile, and makes a host account an administrator. */
     void furnishPortal(LabUser administrator) {
         usher.run("resource", "update", RESOURCE, "--display-name=Office desktop");
+        usher.run("site", "config", "set", "security.host-account-roles=true");
         usher.run("role", "grant", "admin", "user:" + administrator.name());
     }
 

@@ -41,7 +41,7 @@ record AgentlessHosts(DesktopHost xrdp, DesktopHost shadow, DesktopHost gateway,
         Authority ca = startGateway(lab.h1(), lab.cluster());
         site.run("site config set windows-exporter.pools=agentless --from-file windows-exporter.ca="
                 + lab.h1().log(CA_FILE));
-        site.run("security update --verify-agentless-hosts");
+
         site.run("host add " + xrdp.address() + ":" + DesktopHost.SESSION_PORT
                 + " --id=xrdp --pool=agentless --agentless");
         site.run("host add " + shadow.endpoint() + " --id=shadow --pool=agentless --agentless");

@@ -73,8 +73,8 @@ class HostFeatureStories {
     }
 
     @Test
-    void aStrictSiteLetsNobodyLogOnWithTheTicketOfAnother() {
-        site.change("security update --strict", "security update --no-strict");
+    void nobodyLogsOnWithTheTicketOfAnother() {
+
         bobImitatesADesktop();
 
         logOnAsAliceWithTheTicketOf("guest");

@@ -83,7 +83,7 @@ class HostLogonStories {
         DesktopHost host = lab.h1();
         long earlier = refusals(host);
         Assignment first = assign(ALICE);
-        PrepareLogonResponse logon = prepare(first);
+        PrepareLogonResponse logon = prepare(ALICE, first);
         String once = logon.getOneTimePassword();
         assertThat(logon.getAccount()).isEqualTo("alice");
         assertThat(logon.getCertificateSha256().toByteArray())
@@ -115,18 +115,13 @@ class HostLogonStories {
 
     /** What a portal gets in place of the password that alice typed. */
     private String passwordForReconnect(Assignment assignment) {
-        String token = SignInToken.create();
-        SignInServiceGrpc.newBlockingStub(channel)
-                .createSignIn(CreateSignInRequest.newBuilder()
-                        .setToken(token)
-                        .setSignIn(SignIn.newBuilder()
-                                .setUser("alice")
-                                .setMethod(SignIn.Method.METHOD_HOST_ACCOUNT)
-                                .setHost(check("alice", ALICE.password()).getHost()))
-                        .build());
+        String signIn = signIn(SignIn.newBuilder()
+                .setUser("alice")
+                .setMethod(SignIn.Method.METHOD_HOST_ACCOUNT)
+                .setHost(check("alice", ALICE.password()).getHost()));
         PrepareLogonRequest request = PrepareLogonRequest.newBuilder()
                 .setSession(assignment.getSession())
-                .setSignInTokenSha256(SignInToken.sha256(token))
+                .setSignInTokenSha256(signIn)
                 .build();
         return Waiting.forValue(
                 "the agent knows her desktop",
@@ -141,9 +136,9 @@ class HostLogonStories {
         Assignment locked = assign(ALICE);
         editShadowFiles(EXPIRE_BOB, CLEAR_PASSWORD_OF_CAROL, "s/^alice:/alice:!/");
 
-        assertThatThrownBy(() -> prepare(locked)).hasMessageContaining("is locked or has expired");
-        assertThatThrownBy(() -> prepare(expired)).hasMessageContaining("is locked or has expired");
-        assertThat(prepare(assign(CAROL)).getOneTimePassword()).isNotEmpty();
+        assertThatThrownBy(() -> prepare(ALICE, locked)).hasMessageContaining("is locked or has expired");
+        assertThatThrownBy(() -> prepare(BOB, expired)).hasMessageContaining("is locked or has expired");
+        assertThat(prepare(CAROL, assign(CAROL)).getOneTimePassword()).isNotEmpty();
     }
 
     @Test
@@ -194,8 +189,21 @@ class HostLogonStories {
                 .build());
     }
 
-    private PrepareLogonResponse prepare(Assignment assignment) {
+    /** Returns the hash of its token. */
+    private String signIn(SignIn.Builder claims) {
+        String token = SignInToken.create();
+        SignInServiceGrpc.newBlockingStub(channel)
+                .createSignIn(CreateSignInRequest.newBuilder()
+                        .setToken(token)
+                        .setSignIn(claims)
+                        .build());
+        return SignInToken.sha256(token);
+    }
+
+    private PrepareLogonResponse prepare(LabUser user, Assignment assignment) {
+        String signIn = signIn(SignIn.newBuilder().setUser(user.name()).setMethod(SignIn.Method.METHOD_OPENID_CONNECT));
         return logons.prepareLogon(PrepareLogonRequest.newBuilder()
+                .setSignInTokenSha256(signIn)
                 .setSession(assignment.getSession())
                 .setOneTimePassword(true)
                 .build());

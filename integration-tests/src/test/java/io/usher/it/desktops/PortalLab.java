@@ -74,7 +74,7 @@ final class PortalLab implements Fixture {
         usher = new CommandLine(cluster.endpoints());
         portals = workspace.keep(new DesktopPortals(site, workspace.folder()));
         site.publish();
-        usher.run("security", "update", "--close-tunnels");
+
         hosts = List.of(machines.addHost("h1"), machines.addHost("h2"));
         allHosts.addAll(hosts);
         hosts.forEach(site::startAgent);

@@ -55,7 +55,7 @@ final class WindowsStory {
         NlaHosts hosts = site.keep(new NlaHosts(site.folder()));
         int port = startGateway();
         hosts.start(samba);
-        usher("security update --verify-agentless-hosts", 0);
+
         publish("member", "localhost:" + hosts.memberPort());
         publish("freerdp", "127.0.0.1:" + hosts.freeRdpPort());
         publish("old", "127.0.0.1:" + hosts.oldTlsPort());

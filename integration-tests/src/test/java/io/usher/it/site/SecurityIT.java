@@ -67,18 +67,6 @@ class SecurityIT {
     }
 
     @Test
-    @Order(1)
-    void aNewSiteIsStrictAndAnyOtherWarns() throws Exception {
-        assertThat(site.usher("cluster status")).doesNotContain("strict");
-        site.usher("security update --no-strict");
-        try {
-            assertThat(site.usher("cluster status")).contains("'usher security update --strict'");
-        } finally {
-            site.usher("security update --strict");
-        }
-    }
-
-    @Test
     @Order(2)
     void thePortalsPortServesOnlyBrowsers() throws Exception {
         GatewayChecks checks = new GatewayChecks(site);

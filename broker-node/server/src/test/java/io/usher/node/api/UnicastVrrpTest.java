@@ -34,6 +34,7 @@ class UnicastVrrpTest {
 
     @Test
     void anUpgradedSiteSwitchesAllItsGatewaysAtOnce() {
+        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.FLOOR));
         register("g1", "10.0.0.1");
         register("g2", "192.168.0.2", "10.0.0.2");
         api.broker.apply(new SetSharedAddress(ADDRESS, 7, false));
