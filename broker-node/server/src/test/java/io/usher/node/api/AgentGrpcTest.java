@@ -9,7 +9,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import io.grpc.Status.Code;
 import io.usher.core.command.MarkHostLost;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RegisterBroker;
 import io.usher.core.command.RemoveBroker;
@@ -18,7 +17,6 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerSettings;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.node.api.mapping.BrokerMapping;
@@ -66,7 +64,6 @@ class AgentGrpcTest {
 
     @Test
     void tellsOfTheBrokersThatServeAgentsAndWhenThatChanges() {
-        api.broker.apply(new RaiseFeatureLevel(new FeatureLevel(2)));
         api.broker.apply(new RegisterBroker(new BrokerId("b1"), "b1:7400", "", "1"));
         api.broker.apply(new RegisterBroker(new BrokerId("b2"), "b2:7400", "", "1"));
         api.broker.apply(new RegisterBroker(new BrokerId("b3"), "b3:7400", "", "1", true));
@@ -125,7 +122,6 @@ class AgentGrpcTest {
 
     @Test
     void givesAHostNoMoreSeatsThanItsSessionHostTakes() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
         agent.say(limited(50));
         assertThat(seats()).isEqualTo(50);
         String before = agent.last(MessageCase.REGISTERED).getRegistered().getIncarnation();
@@ -140,19 +136,6 @@ class AgentGrpcTest {
         assertThat(seats()).isEqualTo(7);
         setSeats(90);
         assertThat(seats()).isEqualTo(20);
-    }
-
-    @Test
-    void limitsAHostAsSoonAsTheSiteIsUpgraded() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_DECISIONS));
-        agent.say(limited(50));
-        agent.say(ping(1));
-        assertThat(seats()).isEqualTo(250);
-
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
-        agent.say(ping(2));
-
-        assertThat(seats()).isEqualTo(50);
     }
 
     private static ConnectRequest limited(int sessions) {

@@ -17,6 +17,7 @@ import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.host.HostId;
@@ -226,7 +227,7 @@ public final class ApiFixture implements AutoCloseable {
 
     /** A site with a pool "office" of one host "h1" and a desktop "desk" served from it. */
     public ApiFixture furnish() {
-        broker.apply(new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS));
+        broker.apply(new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
         pools().createPool(CreatePoolRequest.newBuilder().setPoolId("office").build());
         resources()
                 .createResource(CreateResourceRequest.newBuilder()

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.util.Durations;
 import io.grpc.Status.Code;
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.Binding;
@@ -83,7 +81,6 @@ class BindingGrpcTest {
 
     @Test
     void countsAHostAsOneSeatThatIsTakenWhileItBelongsToSomebody() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_DECISIONS));
         create(Binding.newBuilder().setUser("anna"));
 
         Pool pool = api.pools()
@@ -97,7 +94,6 @@ class BindingGrpcTest {
 
     @Test
     void countsAHostThatIsResetAfterEachUserAsOneSeat() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.POWER));
         api.pools()
                 .updatePool(UpdatePoolRequest.newBuilder()
                         .setPool(Pool.newBuilder().setName("pools/office").setResetAfterLogOff(true))

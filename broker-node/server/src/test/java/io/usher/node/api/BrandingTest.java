@@ -2,8 +2,6 @@ package io.usher.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.proto.v1.AuditEntry;
 import io.usher.proto.v1.AuditServiceGrpc;
 import io.usher.proto.v1.Branding;
@@ -18,7 +16,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The branding of the portal over gRPC. */
@@ -27,11 +24,6 @@ class BrandingTest {
     private static final int MAX_LOGO_BYTES = 65_536;
 
     private final ApiFixture api = new ApiFixture().furnish();
-
-    @BeforeEach
-    void upgrade() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
-    }
 
     @AfterEach
     void close() {

@@ -7,13 +7,11 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import io.grpc.Status.Code;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RecordLead;
 import io.usher.core.command.RegisterBroker;
 import io.usher.core.command.UpdateBroker;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerSettings;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.Role;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
@@ -73,10 +71,6 @@ class BrokerSettingsGrpcTest {
     @Test
     void tellsSinceWhenABrokerIsThereAndWhoChangedItsSettingsLast() {
         api.actAs(administrator("cn:alice"));
-        Broker early = update("b2", Broker.newBuilder().setPriority(10), "priority");
-        // Brokers of the release before would not keep it.
-        assertThat(early.hasCreateTime() || early.hasUpdateTime()).isFalse();
-        api.broker.apply(new RaiseFeatureLevel(new FeatureLevel(2)));
         Timestamp began = Times.of(api.broker.now());
         api.broker.apply(new RegisterBroker(new BrokerId("b4"), "b4:7400", "", "1"));
         api.broker.elapse(Duration.ofMinutes(5));
@@ -99,7 +93,6 @@ class BrokerSettingsGrpcTest {
         api.actAs(administrator("cn:bob"));
         assertThat(update("b2", Broker.newBuilder().setPriority(20), "priority").getUpdater())
                 .isEqualTo("cn:bob");
-        assertThat(get("b2").hasCreateTime()).isFalse();
     }
 
     static Caller administrator(String name) {
@@ -138,10 +131,6 @@ class BrokerSettingsGrpcTest {
                 .setUpdateMask(FieldMask.newBuilder().addPaths("raised_log"))
                 .setRequestId("raise")
                 .build();
-        Errors early = Errors.of(() -> api.brokers()
-                .updateBroker(raise.toBuilder().setRequestId("early").build()));
-        assertThat(early.reason()).isEqualTo("FEATURE_LEVEL_TOO_LOW");
-        api.broker.apply(new RaiseFeatureLevel(new FeatureLevel(2)));
 
         RaisedLog raised = api.brokers().updateBroker(raise).getBroker().getRaisedLog();
         api.broker.elapse(Duration.ofSeconds(5));

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.FieldMask;
 import io.grpc.Status.Code;
 import io.usher.core.command.CreateSignIn;
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInMethod;
@@ -76,7 +74,7 @@ class FilterGrpcTest {
     }
 
     @Test
-    void aGatewayThatKnowsNoGroupsGetsThoseOfTheLatestSignInFromLevelThreeOn() {
+    void aGatewayThatKnowsNoGroupsGetsThoseOfTheLatestSignIn() {
         update(Resource.newBuilder().addFilterRules(STAFF).setDefaultEffect(FilterEffect.FILTER_EFFECT_DENY));
         AssignSessionRequest request = AssignSessionRequest.newBuilder()
                 .setUser("CORP\\Anna")
@@ -86,7 +84,6 @@ class FilterGrpcTest {
         assertThat(Errors.of(() -> api.sessions().assignSession(request)).reason())
                 .isEqualTo("ACCESS_DENIED");
 
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
         List<GroupName> staff = List.of(new GroupName("staff"));
         api.broker.apply(new CreateSignIn(
                 "a".repeat(64),

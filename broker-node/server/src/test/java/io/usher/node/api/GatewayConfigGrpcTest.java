@@ -2,17 +2,9 @@ package io.usher.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.command.RegisterGateway;
-import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.gateway.GatewayId;
-import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.core.model.security.Role;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
-import io.usher.node.api.gateway.GatewayWarnings;
-import io.usher.node.condition.Condition;
-import io.usher.node.replication.Freshness;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.OidcSection;
 import io.usher.node.wire.ConfigTexts;
@@ -28,7 +20,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Who gets the site's secrets and tests. */
@@ -47,11 +38,6 @@ class GatewayConfigGrpcTest {
     private final ApiFixture api = new ApiFixture().furnish();
     private final SyncGatewayConfigRequest.Builder request =
             SyncGatewayConfigRequest.newBuilder().setGateway("gateways/gw1").addSections("sign-in.oidc");
-
-    @BeforeEach
-    void raiseTheLevel() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
-    }
 
     @AfterEach
     void stop() {
@@ -92,20 +78,6 @@ class GatewayConfigGrpcTest {
     void aSilentGatewayFailsTheTestWhichIsThenForgotten() {
         assertThat(run(Duration.ofMillis(600)).join().toString()).contains("did not answer in time");
         assertThat(sync("gw1", Role.PORTAL).getTestsList()).isEmpty();
-    }
-
-    @Test
-    void aGatewayOfAnEarlierReleaseCausesAWarningOnceASectionIsSet() {
-        GatewayProfile old = new GatewayProfile("0.2.0", "0.0.0.0:443", List.of(), List.of());
-        api.broker.apply(new RegisterGateway(new GatewayId("gw1"), old, false));
-        assertThat(warnings()).isEmpty();
-        save();
-        assertThat(warnings()).singleElement().asString().contains("gw1", "sign-in.oidc", "upgrade it");
-    }
-
-    private List<String> warnings() {
-        var read = api.calls.open().read(Freshness.STALE, GatewayWarnings::of);
-        return Condition.texts(read.toCompletableFuture().join().value());
     }
 
     private CompletableFuture<List<SiteConfigTestResult>> run(Duration time) {

@@ -2,8 +2,6 @@ package io.usher.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.Role;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
@@ -15,18 +13,12 @@ import io.usher.proto.v1.VirtualIpStatus;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The reports of gateways over gRPC. */
 class GatewayGrpcTest {
 
     private final ApiFixture api = new ApiFixture().furnish();
-
-    @BeforeEach
-    void upgrade() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
-    }
 
     @AfterEach
     void close() {

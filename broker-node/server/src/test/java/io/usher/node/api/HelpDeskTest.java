@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.BaseEncoding;
 import io.usher.core.command.AssignSession;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RecordSignInFailures;
 import io.usher.core.command.ResetSecondFactors;
 import io.usher.core.command.UpdateBranding;
 import io.usher.core.model.broker.Branding;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.SignInFailure;
@@ -49,10 +47,9 @@ class HelpDeskTest {
     private final ApiFixture api = new ApiFixture().furnish();
 
     @BeforeEach
-    void upgrade() {
+    void setClock() {
         // The API compares the end of a sign-in with the wall clock.
         api.broker.elapse(Duration.ofMillis(System.currentTimeMillis()));
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
     }
 
     @AfterEach

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.util.Durations;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.ReviewNotificationRule;
 import io.usher.core.command.SetNotificationRule;
 import io.usher.core.forecast.ConditionNow;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.BrokerId;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.notification.NotificationCondition;
 import io.usher.core.model.notification.NotificationMeasure;
@@ -56,7 +54,6 @@ class HostHealthGrpcTest {
 
     @BeforeEach
     void twoHosts() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.HEALTH));
         agent.register("a1");
     }
 
@@ -143,16 +140,13 @@ class HostHealthGrpcTest {
     }
 
     @Test
-    void aHostThatIsNotSetUpIsUnhealthyAtEveryFeatureLevel() {
+    void aHostThatIsNotSetUpIsUnhealthy() {
         HealthReport.Builder report = HealthReport.newBuilder()
                 .addProblems(HealthProblem.newBuilder()
                         .setCause(Cause.CAUSE_NOT_SET_UP)
                         .setDetail("removed"));
         say(Inventory.newBuilder().setEpoch(1).setHealth(report));
-        assertThat(health().getProblems(0).getCause()).isEqualTo(Cause.CAUSE_SESSION_MANAGER_DOWN);
-
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.MORE_CAUSES));
-        say(Inventory.newBuilder().setEpoch(2).setHealth(report));
+        assertThat(health().getProblems(0).getCause()).isEqualTo(Cause.CAUSE_NOT_SET_UP);
         assertThat(health().getProblems(0).getRemedy()).contains("usher host setup");
     }
 

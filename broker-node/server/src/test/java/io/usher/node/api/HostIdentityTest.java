@@ -3,10 +3,8 @@ package io.usher.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.GrantRole;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.UpdateHost;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.security.IdentityPattern;
@@ -42,7 +40,6 @@ class HostIdentityTest {
 
     @BeforeEach
     void addAgentlessHost() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         api.broker.apply(new GrantRole(new IdentityPattern("cn:alice"), Role.ADMIN));
         api.hosts()
                 .addHost(AddHostRequest.newBuilder()

@@ -2,8 +2,6 @@ package io.usher.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.resource.Icon;
 import io.usher.proto.v1.CreateResourceRequest;
 import io.usher.proto.v1.ListUserResourcesRequest;
@@ -24,9 +22,7 @@ class IconGrpcTest {
 
     private final ApiFixture api = new ApiFixture().furnish();
 
-    IconGrpcTest() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
-    }
+    IconGrpcTest() {}
 
     @AfterEach
     void close() {

@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.util.concurrent.Futures;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.UpdateSecuritySettings;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.SecuritySettings;
 import io.usher.proto.v1.AssignSessionRequest;
-import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.SessionServiceGrpc;
-import io.usher.proto.v1.SignInServiceGrpc;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -38,7 +34,6 @@ class LaggingBrokerTest {
     @Test
     void aSecondFactorThatTheLogRequiresIsEnforced() {
         SecondFactorPolicy required = new SecondFactorPolicy(true, Optional.empty(), List.of(), List.of());
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
         api.broker.hold();
 
         Future<?> answer = SessionServiceGrpc.newFutureStub(api.channel).assignSession(FROM_GATEWAY);
@@ -50,27 +45,12 @@ class LaggingBrokerTest {
 
     @Test
     void laterAssignmentsNeedNoRead() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
         api.sessions().assignSession(FROM_GATEWAY);
         int reads = api.broker.linearizableReads();
 
         api.sessions().assignSession(FROM_GATEWAY);
 
         assertThat(api.broker.linearizableReads()).isEqualTo(reads);
-    }
-
-    @Test
-    void aSignInIsLookedUpByHashIfTheLogRaisesTheLevel() {
-        api.broker.hold();
-
-        Future<?> answer = SignInServiceGrpc.newFutureStub(api.channel)
-                .getSignIn(GetSignInRequest.newBuilder()
-                        .setTokenSha256("0".repeat(64))
-                        .build());
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
-        api.broker.release();
-
-        assertThat(reasonOf(answer)).isEqualTo("SIGN_IN_NOT_FOUND");
     }
 
     private static String reasonOf(Future<?> answer) {

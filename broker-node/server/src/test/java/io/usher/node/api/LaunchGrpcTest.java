@@ -2,7 +2,6 @@ package io.usher.node.api;
 
 import static io.usher.node.api.FakeAgent.entry;
 import static io.usher.node.api.FakeAgent.inventory;
-import static io.usher.node.api.FakeAgent.ping;
 import static io.usher.node.api.FakeAgent.redeem;
 import static io.usher.node.api.FakeAgent.registration;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,9 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.util.Durations;
 import io.usher.core.command.CreateResource;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.UpdateResource;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceKind;
@@ -61,7 +58,6 @@ class LaunchGrpcTest {
 
     @BeforeEach
     void publish() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
         api.broker.apply(new CreateResource(
                 new ResourceId("editor"),
                 ResourceKind.APPLICATION,
@@ -75,7 +71,7 @@ class LaunchGrpcTest {
 
     @Test
     void tellsTheAgentWhatATicketOpensAndTheClientToSendNoShell() {
-        upgradeAndRegister();
+        register(true, "");
         AssignSessionRequest request = request(EDITOR)
                 .setRequestId("r1")
                 .addFormats(AnswerFormat.ANSWER_FORMAT_RDP_FILE)
@@ -104,18 +100,11 @@ class LaunchGrpcTest {
     }
 
     @Test
-    void marksTheTicketOfAFileOnlyForAnAgentThatAcceptsIt() {
+    void marksTheTicketOfAFile() {
         AssignSessionRequest.Builder request = request(DESK)
                 .addFormats(AnswerFormat.ANSWER_FORMAT_RDP_FILE)
                 .addFormats(AnswerFormat.ANSWER_FORMAT_LOAD_BALANCE_INFO);
-        ConnectRequest.Builder current = registration("h1", "pools/office", "instance").toBuilder();
-        current.getRegisterBuilder().setAcceptsFileTickets(true);
-        agent.say(current.build());
-        assertThat(assign(request).getLoadBalanceInfo()).as("below level 4").doesNotEndWith(".f");
-        upgradeAndRegister();
-        assertThat(assign(request).getLoadBalanceInfo()).as("older agent").doesNotEndWith(".f");
-
-        agent.say(current.build());
+        register(true, "");
         Assignment assignment = assign(request);
 
         assertThat(assignment.getLoadBalanceInfo()).isEqualTo(assignment.getTicket() + ".f");
@@ -125,7 +114,7 @@ class LaunchGrpcTest {
     /** Agents rely on these reasons when the client of an .rdp file is back. */
     @Test
     void tellsARedeemedTicketFromOneThatWasReplaced() {
-        upgradeAndRegister();
+        register(true, "");
         Assignment first = assign(request(DESK));
         arrive(first);
 
@@ -140,7 +129,7 @@ class LaunchGrpcTest {
 
     @Test
     void reportsAPoolWithoutAnEnabledDesktop() {
-        upgradeAndRegister();
+        register(true, "");
         api.broker.apply(
                 new UpdateResource(new ResourceId("desk"), Optional.empty(), settings("", ResourceState.DISABLED, "")));
 
@@ -149,7 +138,7 @@ class LaunchGrpcTest {
 
     @Test
     void keepsTicketsWhenTheHelperChanges() {
-        upgradeAndRegister();
+        register(true, "");
         Assignment assignment = assign(request(DESK));
 
         register(false, "wmctrl\nis missing" + "!".repeat(300));
@@ -162,27 +151,8 @@ class LaunchGrpcTest {
     }
 
     @Test
-    void ignoresEverythingNewUntilTheSiteIsUpgraded() {
-        register(true, "");
-        Assignment assignment = assign(request(EDITOR).setSession("sessions/s-1-0"));
-        assertThat(assignment.getHostOpensResource()).isFalse();
-        assertThat(arrive(assignment).hasLaunch()).isFalse();
-        report(listed(assignment));
-        agent.say(ping(1));
-        assertThat(host().getSessionHelper()).isFalse();
-        assertThat(session(assignment).getRunningResourcesList()).containsExactly(EDITOR);
-
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.LAUNCHES));
-        agent.say(ping(2));
-        report(listed(assignment));
-
-        assertThat(host().getSessionHelper()).isTrue();
-        assertThat(session(assignment).getRunningResourcesList()).isEmpty();
-    }
-
-    @Test
     void showsAnApplicationAsRunningOnceItHasAWindow() {
-        upgradeAndRegister();
+        register(true, "");
         Assignment assignment = assign(request(EDITOR));
         arrive(assignment);
         assertThat(session(assignment).getRunningResourcesList()).isEmpty();
@@ -199,7 +169,7 @@ class LaunchGrpcTest {
 
     @Test
     void returnsToASessionOnlyWhileItRunsTheResource() {
-        upgradeAndRegister();
+        register(true, "");
         Assignment first = assign(request(EDITOR));
         arrive(first);
         AssignSessionRequest.Builder back = request(EDITOR).setSession(first.getSession());
@@ -226,7 +196,7 @@ class LaunchGrpcTest {
 
     @Test
     void keepsAFailureWithTheSessionAndItsDecisionAfterTheEnd() {
-        upgradeAndRegister();
+        register(true, "");
         Assignment assignment = assign(request(EDITOR));
         arrive(assignment);
 
@@ -250,7 +220,7 @@ class LaunchGrpcTest {
 
     @Test
     void takesAnInventoryWithAMalformedReport() {
-        upgradeAndRegister();
+        register(true, "");
         Assignment assignment = assign(request(EDITOR));
         arrive(assignment);
         ConnectRequest.InventoryEntry.Builder entry = listed(assignment, "", "resources/NO WAY", EDITOR, EDITOR);
@@ -264,7 +234,7 @@ class LaunchGrpcTest {
 
     @Test
     void dropsTheLargestReportsOfAnInventoryThatWouldNotFitIntoTheLog() {
-        upgradeAndRegister();
+        register(true, "");
         Assignment large = assign(request(EDITOR).setUser("bob"));
         Assignment small = assign(request(EDITOR));
         arrive(large);
@@ -278,7 +248,7 @@ class LaunchGrpcTest {
 
     @Test
     void listsWhoCountsForAResourceAndLetsAWatchSeeItClosed() {
-        upgradeAndRegister();
+        register(true, "");
         Assignment assignment = assign(request(EDITOR));
         arrive(assignment);
         ListSessionsRequest users =
@@ -304,11 +274,6 @@ class LaunchGrpcTest {
 
     private static ResourceSettings settings(String name, ResourceState state, String command) {
         return new ResourceSettings(name, state, "", List.of(new PoolId("office")), command);
-    }
-
-    private void upgradeAndRegister() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.LAUNCHES));
-        register(true, "");
     }
 
     private void register(boolean helper, String problem) {

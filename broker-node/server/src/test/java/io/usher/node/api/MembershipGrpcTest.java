@@ -3,7 +3,6 @@ package io.usher.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status.Code;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RecordLead;
 import io.usher.core.command.RegisterBroker;
 import io.usher.core.model.broker.BrokerId;
@@ -77,7 +76,6 @@ class MembershipGrpcTest {
 
     @Test
     void whoeverAddedABrokerIsItsCreator() {
-        api.broker.apply(new RaiseFeatureLevel(new FeatureLevel(2)));
         hearOf(B4);
         api.actAs(BrokerSettingsGrpcTest.administrator("cn:alice"));
 

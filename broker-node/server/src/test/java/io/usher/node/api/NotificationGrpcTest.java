@@ -3,8 +3,6 @@ package io.usher.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Durations;
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.proto.v1.ListNotificationRulesRequest;
 import io.usher.proto.v1.NotificationRule;
 import io.usher.proto.v1.NotificationRule.Measure;
@@ -34,13 +32,7 @@ class NotificationGrpcTest {
     }
 
     @Test
-    void needsAFeatureLevel() {
-        assertThat(Errors.of(() -> set(FULL)).reason()).isEqualTo("FEATURE_LEVEL_TOO_LOW");
-    }
-
-    @Test
     void keepsEverythingThatWasSet() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
 
         assertThat(set(FULL)).isEqualTo(FULL);
         assertThat(notifications

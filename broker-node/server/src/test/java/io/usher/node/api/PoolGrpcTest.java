@@ -6,7 +6,6 @@ import com.google.protobuf.Duration;
 import io.grpc.Status.Code;
 import io.usher.core.command.FoundSite;
 import io.usher.core.command.HostLoad;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.command.ReportLoads;
 import io.usher.core.model.LogPosition;
@@ -137,8 +136,7 @@ class PoolGrpcTest {
                 .setBindingUnused(Duration.newBuilder().setSeconds(3_600))
                 .mergeFrom(power())
                 .build();
-        api.broker.apply(new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS));
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.POWER));
+        api.broker.apply(new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
 
         pools.create("office", wanted);
 

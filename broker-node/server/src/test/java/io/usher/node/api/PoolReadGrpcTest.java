@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Durations;
 import io.grpc.Status.Code;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.ReportLogon;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.session.Fence;
 import io.usher.node.api.mapping.Names;
@@ -122,7 +120,6 @@ class PoolReadGrpcTest {
     void anUnhealthyHostOffersNoSeats() {
         api.furnish();
         api.addHost("h2");
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.HEALTH));
         Assignment assigned = api.sessions()
                 .assignSession(AssignSessionRequest.newBuilder()
                         .setUser("alice")

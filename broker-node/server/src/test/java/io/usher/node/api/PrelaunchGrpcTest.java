@@ -3,8 +3,6 @@ package io.usher.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Durations;
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.GetSessionRequest;
@@ -42,7 +40,6 @@ class PrelaunchGrpcTest {
 
     @Test
     void leavesTheirTicketToUsersWhoAreOnTheWay() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_DECISIONS));
         Assignment launched = assign(request());
 
         Errors refusal =

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
 import io.usher.core.command.CreateSignIn;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.model.broker.BrokerId;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.security.SignInClaims;
 import io.usher.core.model.security.SignInMethod;
@@ -51,7 +49,6 @@ class RemovedMethodsTest {
 
     @BeforeEach
     void signInWithEachMethod() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.SITE_CONFIG));
         change(
                 SERVERS + "=ldap://dc1,ldaps://dc2",
                 "sign-in.directory.base=dc=corp",
@@ -79,7 +76,6 @@ class RemovedMethodsTest {
             sign-in.host-accounts=                                 | HOST_ACCOUNT
             """)
     void onlyTheSignInsOfAMethodThatIsGoneEnd(String change, @Nullable SignInMethod ended) {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         int count = ended == null ? 0 : 1;
 
         UpdateSiteConfigResponse trial =
@@ -94,7 +90,6 @@ class RemovedMethodsTest {
 
     @Test
     void aBatchOfSettingsEndsThemToo() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         ChangeSettingsRequest batch = ChangeSettingsRequest.newBuilder()
                 .addChanges(
                         ChangeSettingsRequest.Change.newBuilder().setUpdateSiteConfig(request(SERVERS + "=ldap://dc3")))
@@ -105,15 +100,6 @@ class RemovedMethodsTest {
                         .getWarningsList())
                 .containsExactly("this change ends 1 sign-in with the directory, and disconnects their users");
         assertThat(methods()).doesNotContain(SignInMethod.DIRECTORY);
-    }
-
-    @Test
-    void belowLevelSixTheyStayAndTheCallerIsTold() {
-        assertThat(change(SERVERS + "=ldaps://dc3").getWarningsList())
-                .singleElement()
-                .asString()
-                .contains("does not end 1 sign-in", "usher sign-out");
-        assertThat(methods()).hasSize(3);
     }
 
     @ParameterizedTest

@@ -3,9 +3,7 @@ package io.usher.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Durations;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.model.LogPosition;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.session.QueueEntryId;
 import io.usher.node.api.call.AccountQuotas.Quota;
@@ -40,10 +38,9 @@ class RepeatedRequestsTest {
     private final ApiFixture api = new ApiFixture().furnish();
 
     @BeforeEach
-    void upgrade() {
+    void setClock() {
         // The API compares the end of a sign-in with the wall clock.
         api.broker.elapse(Duration.ofMillis(System.currentTimeMillis()));
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.ACCOUNT_PROTECTION));
     }
 
     @AfterEach

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.FieldMask;
 import io.usher.core.command.CreateResource;
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceKind;
@@ -100,7 +98,6 @@ class RouteGrpcTest {
 
     @Test
     void asksForMonitorsAndTheMicrophoneSeparately() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.CLIENT_DEVICES));
 
         assertThat(fileWith(Resource.newBuilder().setMultipleMonitors(true)))
                 .endsWith("\r\nuse multimon:i:1\r\n")
@@ -144,7 +141,6 @@ class RouteGrpcTest {
 
     @Test
     void startsAWindowsProgramAsARemoteAppOnlyOnAnAgentlessHost() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
         api.resources().createResource(application("ledger", "\"C:\\My Apps\\ledger.exe\" /new"));
         AssignSessionRequest request = request()
                 .setResource("resources/ledger")

@@ -7,9 +7,7 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import io.grpc.Status.Code;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RegisterHost;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.pool.PoolId;
@@ -236,11 +234,8 @@ class ScheduleGrpcTest {
     }
 
     @Test
-    void takesTheFirstSundayOfAMonthFromTheThirdFeatureLevelOn() {
+    void takesTheFirstSundayOfAMonth() {
         Schedule first = night().setRecurrence("0 2 * * 0#1").build();
-        assertThat(Errors.of(() -> create("night", first)).reason()).isEqualTo("FEATURE_LEVEL_TOO_LOW");
-
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
 
         assertThat(create("night", first).getNextStartTimesList().stream().map(Timestamps::toString))
                 .containsExactly("1970-01-04T01:00:00Z", "1970-02-01T01:00:00Z", "1970-03-01T01:00:00Z");
@@ -266,10 +261,8 @@ class ScheduleGrpcTest {
     }
 
     @Test
-    void aRollingScheduleNeedsTheFourthLevelAndNotTheWholePool() {
+    void aRollingScheduleWarnsIfItWouldCloseTooManyHosts() {
         Schedule rolling = night().setBatchSize(2).build();
-        assertThat(Errors.of(() -> create("night", rolling)).reason()).isEqualTo("FEATURE_LEVEL_TOO_LOW");
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.ROLLING_SCHEDULES));
         for (String host : List.of("r1", "r2")) {
             api.broker.apply(new RegisterHost(
                     new HostId(host), new PoolId("office"), "first", host + ":3389", HostSettings.DEFAULTS));

@@ -2,8 +2,6 @@ package io.usher.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.CreateResourceRequest;
@@ -53,7 +51,6 @@ class SessionSharingGrpcTest {
 
     @Test
     void showsWhatElseWasOpenedInASession() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.REVISED_DECISIONS));
         share(true);
         assign("writer");
         assign("sheets");

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.TextFormat;
 import io.grpc.Status;
 import io.usher.core.command.GrantRole;
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.Role;
 import io.usher.proto.v1.AuditEntry;
@@ -20,7 +18,6 @@ import io.usher.proto.v1.RevertChangeRequest;
 import io.usher.proto.v1.SettingsServiceGrpc;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Several changes of settings by one call: all or none, and each as if it had come alone. */
@@ -32,11 +29,6 @@ class SettingsGrpcTest {
     private static final String OFFICE = "changes { update_pool { pool { name: 'pools/office' description: 'x' } } } ";
 
     private final ApiFixture api = new ApiFixture().furnish();
-
-    @BeforeEach
-    void atTheThirdLevel() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
-    }
 
     @AfterEach
     void close() {
@@ -117,16 +109,6 @@ class SettingsGrpcTest {
                 .build());
         assertThat(reverted.getObject()).isEqualTo("pools/office");
         assertThat(pools()).extracting(Pool::getDescription).containsExactly("first", "");
-    }
-
-    @Test
-    void belowTheThirdLevelItIsRefused() {
-        try (ApiFixture old = new ApiFixture().furnish()) {
-            assertThat(Errors.of(() -> SettingsServiceGrpc.newBlockingStub(old.channel)
-                                    .changeSettings(request(LAB)))
-                            .reason())
-                    .isEqualTo("FEATURE_LEVEL_TOO_LOW");
-        }
     }
 
     private ChangeSettingsResponse change(String text) throws Exception {

@@ -39,13 +39,8 @@ class ShadowGrpcTest extends SignedInSite {
                         .build());
     }
 
-    /** Each test founds the site that it needs. */
-    @Override
-    void foundSite() {}
-
     @Test
     void theHelperGetsTheDirectRoutesOfTheSession() {
-        super.foundSite();
         publish(
                 "routed",
                 Resource.newBuilder()
@@ -58,14 +53,11 @@ class ShadowGrpcTest extends SignedInSite {
 
     @Test
     void withoutRoutesTheHelperGetsTheHostsOwnAddress() {
-        super.foundSite();
-
         assertThat(shadow("vera", "office").getEndpointsList()).containsExactly("office-1:3389");
     }
 
     @Test
     void aTicketThatCannotBeRecordedIsWithheld() {
-        super.foundSite();
         String session = logon("vera", "office").getSession();
         broker.afterNextRead(() -> broker.fail(ReplicationException.Meaning.NO_PRIMARY));
 
@@ -75,7 +67,6 @@ class ShadowGrpcTest extends SignedInSite {
 
     @Test
     void anAgentlessHostIsNotAsked() {
-        super.foundSite();
         HostSettings usual = HostSettings.DEFAULTS;
         broker.apply(new CreatePool(new PoolId("windows"), "", PoolSettings.DEFAULTS));
         broker.apply(new AddHost(

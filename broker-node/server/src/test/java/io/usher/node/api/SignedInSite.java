@@ -8,7 +8,6 @@ import io.usher.core.command.AssignSession;
 import io.usher.core.command.CreatePool;
 import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.FoundSite;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
@@ -108,8 +107,7 @@ abstract class SignedInSite {
 
     @BeforeEach
     void foundSite() {
-        broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS));
-        broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
+        broker.apply(new FoundSite(new SiteId("bremen"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
 
         for (String pool : List.of("lab", "office")) {
             broker.apply(new CreatePool(new PoolId(pool), "", PoolSettings.DEFAULTS));

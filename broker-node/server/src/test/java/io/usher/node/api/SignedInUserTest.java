@@ -3,11 +3,9 @@ package io.usher.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RecordHostIdentity;
 import io.usher.core.command.UpdateHost;
 import io.usher.core.command.UpdateSecuritySettings;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIdentity;
@@ -57,7 +55,6 @@ class SignedInUserTest extends SignedInSite {
 
     @Test
     void ownLogOffsStayOutOfTheAuditTrailAndAreLimited() {
-        broker.apply(new RaiseFeatureLevel(FeatureLevel.ACCOUNT_PROTECTION));
         EndOwnSessionRequest request = EndOwnSessionRequest.newBuilder()
                 .setSession(logon("vera", "lab").getSession())
                 .setSignInTokenSha256(signIn("vera", "lab-1"))
@@ -135,7 +132,6 @@ class SignedInUserTest extends SignedInSite {
     void theGatewayOfAnAgentlessHostDoesNotChooseWhoGetsThePassword() {
         HostId host = new HostId("lab-1");
         String recorded = "a".repeat(64);
-        broker.apply(new RaiseFeatureLevel(FeatureLevel.HOST_IDENTITY));
         broker.apply(new UpdateSecuritySettings(
                 Optional.empty(),
                 new SecuritySettings(

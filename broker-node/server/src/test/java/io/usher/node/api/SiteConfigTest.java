@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.hash.Hashing;
 import io.usher.core.command.ChangeSettings;
 import io.usher.core.command.Command;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.ConfigEntry;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.SignIn;
@@ -62,8 +60,7 @@ class SiteConfigTest {
     private final List<Command> written = new ArrayList<>();
 
     @BeforeEach
-    void upgrade() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
+    void setClock() {
         api.broker.onSubmit(written::add);
     }
 

@@ -3,8 +3,6 @@ package io.usher.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.GrantRole;
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.Role;
 import io.usher.node.api.caller.Caller;
@@ -38,10 +36,9 @@ class StaffRolesTest {
     private final ApiFixture api = new ApiFixture().furnish();
 
     @BeforeEach
-    void upgrade() {
+    void setClock() {
         // The API compares the end of a sign-in with the wall clock.
         api.broker.elapse(Duration.ofMillis(System.currentTimeMillis()));
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
     }
 
     @AfterEach

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.util.Durations;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RecordLead;
 import io.usher.core.command.RegisterBroker;
 import io.usher.core.model.broker.BrokerId;
@@ -48,7 +47,6 @@ class StandbyGrpcTest {
     @BeforeEach
     void register() {
         api.furnish();
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         for (String id : List.of("b1", "b2", "b3")) {
             api.broker.apply(new RegisterBroker(new BrokerId(id), id + ":7400", "", "1"));
         }

@@ -3,8 +3,6 @@ package io.usher.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.FieldMask;
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.ConnectResponse.MessageCase;
@@ -61,7 +59,6 @@ class TicketOwnerGrpcTest {
     }
 
     private void use(SecuritySettings.Builder settings) {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
         api.site()
                 .updateSecuritySettings(UpdateSecuritySettingsRequest.newBuilder()
                         .setSecuritySettings(settings)

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Duration;
 import com.google.protobuf.FieldMask;
 import io.grpc.Status.Code;
-import io.usher.core.command.RaiseFeatureLevel;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.Role;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
@@ -31,7 +29,6 @@ import io.usher.proto.v1.UserDomains;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,11 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UserNamesGrpcTest {
 
     private final ApiFixture api = new ApiFixture().furnish();
-
-    @BeforeEach
-    void raise() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.THIRD));
-    }
 
     @AfterEach
     void close() {

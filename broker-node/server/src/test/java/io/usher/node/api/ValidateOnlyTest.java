@@ -17,13 +17,11 @@ import io.usher.core.command.AdvanceRotation;
 import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.ProposeAuthorities;
-import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.RegisterBroker;
 import io.usher.core.command.RegisterGateway;
 import io.usher.core.model.authority.NewAuthorities;
 import io.usher.core.model.authority.RotationPhase;
 import io.usher.core.model.broker.BrokerId;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.core.model.host.HostId;
@@ -127,7 +125,7 @@ class ValidateOnlyTest {
         changeTheCatalogue();
         changeHosts();
         changeSessions();
-        changeWhatNeedsTheHighestLevel();
+        changeTheRest();
         changeJoiningBrokers();
 
         assertThat(tried).as("every request with the field is tried here").isEqualTo(withField());
@@ -170,8 +168,7 @@ class ValidateOnlyTest {
         change("DeleteBinding", "name: 'bindings/h1'");
     }
 
-    private void changeWhatNeedsTheHighestLevel() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
+    private void changeTheRest() {
         change("ResumePool", "name: 'pools/office'");
         change("UpdateSecuritySettings", "security_settings { strict: true }");
         change("UpdateBranding", "branding { title: 'Example' }");

@@ -56,7 +56,7 @@ class TicketsTest {
     }
 
     @Test
-    void signsTicketsForAnAgentOfTheReleaseBefore() {
+    void signsTicketsForAHostWithoutAKey() {
         HostIncarnation incarnation = register(UUID.randomUUID().toString());
 
         String ticket = assign("alice");
