@@ -47,7 +47,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a broker makes of many, old, silent and dishonest agents. The fixture's host h1 never answers. */
+/** What a broker makes of many, silent and dishonest agents. The fixture's host h1 never answers. */
 @Timeout(60)
 class ApplicationQuestionsTest {
     private static final Entry EDITOR = entry("editor", "Editor", "edit");
@@ -188,21 +188,19 @@ class ApplicationQuestionsTest {
     }
 
     @Test
-    void oldAndSimulatedAgentsAreNotAskedAndOnlyTheOldOneIsWorthAWarning() {
+    void agentsThatListNothingAreNotAskedAndOnlyAMissingHelperIsWorthAWarning() {
         remote.put(new HostId("h1"), question -> SampleApplications.answer(List.of(EDITOR), question));
-        FakeAgent old = connect("old", Register.newBuilder().setPreparesLogons(true));
         FakeAgent simulated = connect("simulated", Register.newBuilder().setListsApplications(false));
         connect("bare", Register.newBuilder().setListsApplications(false).setSessionHelperProblem("tint2 is missing"));
 
         CheckApplicationResponse check = check("edit");
 
-        assertThat(check.getUnsupportedHosts().getCount()).isEqualTo(3);
+        assertThat(check.getUnsupportedHosts().getCount()).isEqualTo(2);
         assertThat(check.getWarningsList())
                 .singleElement()
                 .asString()
-                .startsWith("No session helper on 2 hosts (bare, old).")
+                .startsWith("No session helper on host bare.")
                 .endsWith("Cause on bare: tint2 is missing");
-        assertThat(old.heard).noneMatch(ConnectResponse::hasQuestion);
         assertThat(simulated.heard).noneMatch(ConnectResponse::hasQuestion);
     }
 

@@ -11,7 +11,6 @@ import io.usher.node.api.membership.PrimaryCalls;
 import io.usher.node.primary.JoiningBrokers.JoiningBroker;
 import io.usher.node.replication.GroupBusyException;
 import io.usher.node.replication.GroupMembers;
-import io.usher.node.replication.Peer;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
 import io.usher.proto.v1.AddBrokerRequest;
@@ -87,18 +86,6 @@ class MembershipGrpcTest {
         api.actAs(BrokerSettingsGrpcTest.administrator("cn:bob"));
         assertThat(add("b4").getBroker()).isEqualTo(added);
         assertThat(add("b2").getBroker().getCreator()).isEmpty();
-    }
-
-    @Test
-    void refusesAnOlderBrokerAtTheAddressOfAMember() {
-        Peer lost = FakeControl.peer("b3");
-        api.joiningBrokers.heard(new JoiningBroker(
-                new Peer(B4, lost.raftAddress(), lost.peerAddress()), "b3:7400", "1", FeatureLevel.THIRD));
-
-        Errors error = Errors.of(() -> add("b4"));
-
-        assertThat(error.message()).contains("has the address of broker b3", "usher broker remove b3");
-        assertThat(api.control.members.find(B4)).isEmpty();
     }
 
     @Test

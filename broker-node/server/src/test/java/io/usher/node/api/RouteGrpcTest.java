@@ -93,7 +93,7 @@ class RouteGrpcTest {
         assertThat(assignment.getRdpFile())
                 .isEqualTo("full address:s:gw.example:443\r\n"
                         + "username:s:alice\r\n"
-                        + "loadbalanceinfo:s:" + assignment.getTicket() + "\r\n");
+                        + "loadbalanceinfo:s:" + assignment.getTicket() + ".f\r\n");
     }
 
     @Test
@@ -228,7 +228,7 @@ class RouteGrpcTest {
                 .getAssignment();
 
         assertThat(formed.getFence()).isEqualTo(plain.getFence());
-        assertThat(formed.getLoadBalanceInfo()).isEqualTo(plain.getTicket());
+        assertThat(formed.getLoadBalanceInfo()).isEqualTo(plain.getTicket() + ".f");
     }
 
     @Test

@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.usher.core.command.RecordHostIdentity;
 import io.usher.core.command.UpdateHost;
-import io.usher.core.command.UpdateSecuritySettings;
-import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIdentity;
 import io.usher.core.model.host.HostPolicy;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.host.IdentityProof;
 import io.usher.core.model.host.LogonControl;
-import io.usher.core.model.security.SecuritySettings;
 import io.usher.node.api.call.AccountQuotas.Quota;
 import io.usher.proto.v1.CheckPasswordResponse;
 import io.usher.proto.v1.ConnectRequest.Answer;
@@ -25,7 +22,6 @@ import io.usher.proto.v1.PrepareLogonRequest;
 import io.usher.proto.v1.PrepareLogonResponse;
 import io.usher.proto.v1.ResourceServiceGrpc;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -132,21 +128,6 @@ class SignedInUserTest extends SignedInSite {
     void theGatewayOfAnAgentlessHostDoesNotChooseWhoGetsThePassword() {
         HostId host = new HostId("lab-1");
         String recorded = "a".repeat(64);
-        broker.apply(new UpdateSecuritySettings(
-                Optional.empty(),
-                new SecuritySettings(
-                        false,
-                        false,
-                        Duration.ofHours(1),
-                        Duration.ZERO,
-                        1,
-                        "",
-                        SecondFactorPolicy.OFF,
-                        /* verifyAgentlessHosts= */ true,
-                        false,
-                        false,
-                        false,
-                        false)));
         broker.apply(new UpdateHost(
                 host,
                 Optional.empty(),
@@ -167,7 +148,9 @@ class SignedInUserTest extends SignedInSite {
                                 .setCertificateSha256(ByteString.fromHex("b".repeat(64))))
                         .build());
 
-        assertThat(logons.prepareLogon(logon("vera", "lab").build()))
+        assertThat(logons.prepareLogon(logon("vera", "lab")
+                        .setSignInTokenSha256(signIn("vera", "lab-1"))
+                        .build()))
                 .isEqualTo(PrepareLogonResponse.newBuilder()
                         .setAccount("vera")
                         .setHostName("win1")
