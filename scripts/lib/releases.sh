@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Builds the earlier releases that the upgrade tests run. To be sourced after setup.sh, with $root set.
+# Builds the previous release, which the upgrade tests run. To be sourced after setup.sh, with $root set.
 
 : "${root:?}"
 
@@ -10,31 +10,14 @@ release_cache() {
   say "${USHER_LAB_CACHE:-$default}"
 }
 
-# Links .usher/releases to the cache, and builds the releases that it lacks: side by side, since javac uses one core.
-# Status 1 if one of them cannot be built. Usage: build_previous_releases newest|all
-build_previous_releases() {
-  local commit build lines builds=() status=0
-  case "${1:-}" in
-    newest) lines=1 ;;
-    all) lines=+1 ;;
-    *)
-      warn "error: build_previous_releases expects newest or all, found '${1:-}'"
-      return 2
-      ;;
-  esac
+# Links .usher/releases to the cache, and builds the release unless it is there. Status 1 if it cannot be built.
+build_previous_release() {
+  local commit
+  commit="$(<"$root/integration-tests/src/test/previous-release")"
   # Private, as scripts/lab-root needs it.
   (umask 077 && mkdir -p "$(release_cache)/releases") &&
     rm -rf "$root/.usher/releases" && ln -s "$(release_cache)/releases" "$root/.usher/releases" || return
-  while read -r commit _; do
-    if [[ ! -f "$root/.usher/releases/$commit/lib/usher-broker-node.jar" ]]; then
-      build_release "$commit" &
-      builds+=($!)
-    fi
-  done < <(grep -v '^#' "$root/integration-tests/src/test/previous-releases" | tail -n "$lines")
-  for build in "${builds[@]}"; do
-    wait "$build" || status=1
-  done
-  return "$status"
+  [[ -f "$root/.usher/releases/$commit/lib/usher-broker-node.jar" ]] || build_release "$commit"
 }
 
 # The steps are chained, because set -e does not apply to a function whose status is tested. exec.skip leaves out

@@ -33,21 +33,35 @@ public final class AgentProcess implements AutoCloseable {
      */
     public static AgentProcess start(
             TestCluster cluster, Path folder, String host, String pool, Map<String, String> settings) {
+        return start(Installation.ofThisBuild(), cluster, folder, simulated(host, pool, settings), List.of());
+    }
+
+    /** The same, of any release. */
+    public static AgentProcess of(Installation release, TestCluster cluster, Path folder, String host, String pool) {
+        return start(release, cluster, folder, simulated(host, pool, Map.of()), List.of());
+    }
+
+    private static Map<String, String> simulated(String host, String pool, Map<String, String> settings) {
         Map<String, String> all = new TreeMap<>(settings);
         all.put("host.id", host);
         all.put("host.pool", pool);
         all.put("source", "simulate");
-        return start(cluster, folder, all, List.of());
+        return all;
     }
 
     /** Starts the agent of this machine for the pool "office"; it looks for applications in these XDG directories. */
     public static AgentProcess ofThisMachine(TestCluster cluster, Path folder, String host, String dataDirectories) {
         Map<String, String> settings = Map.of("host.id", host, "host.pool", "office", "source", "xrdp");
-        return start(cluster, folder, settings, List.of("env", "XDG_DATA_DIRS=" + dataDirectories));
+        return start(
+                Installation.ofThisBuild(),
+                cluster,
+                folder,
+                settings,
+                List.of("env", "XDG_DATA_DIRS=" + dataDirectories));
     }
 
     private static AgentProcess start(
-            TestCluster cluster, Path folder, Map<String, String> settings, List<String> prefix) {
+            Installation release, TestCluster cluster, Path folder, Map<String, String> settings, List<String> prefix) {
         Map<String, String> all = new TreeMap<>(settings);
         String host = Objects.requireNonNull(all.get("host.id"));
         all.put("host.endpoint", "127.0.0.1:" + FreePorts.next(1));
@@ -63,10 +77,9 @@ public final class AgentProcess implements AutoCloseable {
             throw new UncheckedIOException("cannot write " + configuration, e);
         }
         List<String> command = new ArrayList<>(prefix);
-        command.addAll(Installation.ofThisBuild()
-                .command(
-                        List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m"),
-                        List.of("agent", "--config", configuration.toString())));
+        command.addAll(release.command(
+                List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m"),
+                List.of("agent", "--config", configuration.toString())));
         return new AgentProcess(OsProcess.start(host, command, folder.resolve(host + ".log")));
     }
 

@@ -7,6 +7,7 @@ import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
+import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Stories;
 import io.usher.it.fixture.Workspace;
 import io.usher.it.plant.Plant;
@@ -44,7 +45,7 @@ class FeatureLevelIT {
         assertThat(early.status()).as(early.output()).isEqualTo(CONFLICT);
         assertThat(early.output())
                 .contains("needs feature level " + NEXT + ", the site is at " + NOW)
-                .contains("usher site upgrade");
+                .contains("finish the upgrade");
         CommandResult dryRun = cluster.run(b1, "site", "upgrade", "--dry-run");
         assertThat(dryRun.status()).as(dryRun.output()).isEqualTo(CONFLICT);
         assertThat(dryRun.output()).containsPattern("b1 .*YES").containsPattern("b2 .*TOO-OLD");
@@ -60,14 +61,14 @@ class FeatureLevelIT {
         CommandResult silent = cluster.run(b1, "site", "upgrade", "--yes");
         assertThat(silent.status()).as(silent.output()).isEqualTo(CONFLICT);
         assertThat(silent.output()).contains("b3 (cannot be reached");
+        assertThat(cluster.run(b1, "cluster", "status").output()).contains("waits for broker b3 (no answer)");
         upgrade(cluster, cluster.broker("b3"));
-        assertThat(cluster.run(b1, "cluster", "status").output())
-                .contains("feature level " + NOW + " (all brokers support " + NEXT + ": 'usher site upgrade')");
-        CommandResult raised = cluster.run(b1, "site", "upgrade", "--yes");
-        assertThat(raised.status()).as(raised.output()).isZero();
+        Waiting.until(
+                "the next feature level",
+                TIMEOUT,
+                () -> cluster.run(b1, "site", "get", "-o", "json").output().contains("\"featureLevel\": " + NEXT));
         CommandResult created = cluster.run(b1, "folder", "create", "late");
         assertThat(created.status()).as(created.output()).isZero();
-        assertThat(cluster.run(b1, "site", "get", "-o", "json").output()).contains("\"featureLevel\": " + NEXT);
         cluster.awaitEqualDigests();
 
         goesBackInVain(cluster);

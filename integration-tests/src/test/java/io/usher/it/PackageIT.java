@@ -289,7 +289,7 @@ class PackageIT {
     @Test
     void saysWhatIsNewInThisVersion() throws Exception {
         String notes = "usr/share/doc/usher/broker-node/docs/release-notes.md";
-        assertThat(tree.resolve(notes)).content().contains("\n## 1.0.0\n");
+        assertThat(tree.resolve(notes)).content().contains("\n## 1.1.0\n");
         assertThat(run("zcat", tree.resolve("usr/share/doc/usher/changelog.gz").toString()))
                 .startsWith("usher (1.1.0~SNAPSHOT) ")
                 .contains(notes)

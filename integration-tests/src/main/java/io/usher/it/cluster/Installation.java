@@ -66,12 +66,9 @@ public record Installation(Path home, Path java) {
                 : List.of();
     }
 
-    /** As {@code bin/usher} does it for brokers. Release 513e58f has none. */
+    /** As {@code bin/usher} does it for brokers. */
     private List<String> nativeCode() {
-        Path folder = home.resolve("lib").resolve("native");
-        return Files.isDirectory(folder)
-                ? List.of("-Djava.library.path=" + folder.resolve("META-INF/native"))
-                : List.of();
+        return List.of("-Djava.library.path=" + home.resolve("lib/native/META-INF/native"));
     }
 
     private static Path jar(Path home) {

@@ -14,7 +14,6 @@ import io.usher.proto.v1.Session;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * Compares reads with the replayed site at the revision that they state. Lists are compared if they are one page
@@ -51,20 +50,14 @@ final class ReadCheck {
     }
 
     /** Compares with the site as it is after the revision that the read states. */
-    static List<Violation> compare(Operation read, ReplayedSite site, UnaryOperator<Message> comparable) {
+    static List<Violation> compare(Operation read, ReplayedSite site) {
         Message answer = answer(read);
         if (answer instanceof GetSessionResponse get) {
             Optional<Session> expected = site.session(get.getSession().getName());
-            return differ(
-                    read,
-                    expected.map(comparable),
-                    Optional.of(get.getSession()).map(comparable));
+            return differ(read, expected, Optional.of(get.getSession()));
         }
         if (answer instanceof ListSessionsResponse list && isWhole((ListSessionsRequest) read.request(), list)) {
-            return differ(
-                    read,
-                    site.sessions().stream().map(comparable).toList(),
-                    list.getSessionsList().stream().map(comparable).toList());
+            return differ(read, site.sessions(), list.getSessionsList());
         }
         boolean allHosts = answer instanceof ListHostsResponse list
                 && list.getNextPageToken().isEmpty()
@@ -74,10 +67,7 @@ final class ReadCheck {
                     .sorted(Comparator.comparing(Host::getName))
                     .toList();
             List<Host> found = ((ListHostsResponse) answer).getHostsList();
-            return differ(
-                    read,
-                    expected.stream().map(comparable).toList(),
-                    found.stream().map(comparable).toList());
+            return differ(read, expected, found);
         }
         return List.of();
     }

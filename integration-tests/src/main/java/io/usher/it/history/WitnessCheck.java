@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 
 /**
  * Checks a history against the committed log. Every answer names its position in the log, so that no search is needed:
@@ -28,30 +27,19 @@ public final class WitnessCheck {
     static final String FAULT = "a broker reported a defect";
 
     private final CommittedLog log;
-    private final UnaryOperator<Message> comparable;
     private final List<Violation> violations = new ArrayList<>();
     /** The positions of each request in the log, each with the expected answer. */
     private final Map<String, NavigableMap<LogPosition, ExpectedAnswer>> byRequest = new LinkedHashMap<>();
     /** The expected answer of each command. */
     private final Map<LogPosition, ExpectedAnswer> byPosition = new TreeMap<>();
 
-    private WitnessCheck(CommittedLog log, UnaryOperator<Message> comparable) {
+    private WitnessCheck(CommittedLog log) {
         this.log = log;
-        this.comparable = comparable;
     }
 
     /** Checks everything that the records allow; no violations means that all guarantees held. */
     public static List<Violation> check(History history, CommittedLog log) {
-        return check(history, log, UnaryOperator.identity());
-    }
-
-    /**
-     * The same for a site with brokers of several releases.
-     *
-     * @param comparable removes the fields that not all of them send
-     */
-    public static List<Violation> check(History history, CommittedLog log, UnaryOperator<Message> comparable) {
-        WitnessCheck check = new WitnessCheck(log, comparable);
+        WitnessCheck check = new WitnessCheck(log);
         List<ObservedChange> changes = check.replay(history.operations());
         check.compareAnswers(history.operations());
         check.checkRealTime(history.operations());
@@ -78,7 +66,7 @@ public final class WitnessCheck {
             while (nextRead < reads.size()
                     && ReadCheck.revision(reads.get(nextRead))
                             < command.position().index()) {
-                violations.addAll(ReadCheck.compare(reads.get(nextRead++), site, comparable));
+                violations.addAll(ReadCheck.compare(reads.get(nextRead++), site));
             }
             ReplayedSite.Step step = site.apply(command);
             ExpectedAnswer answer = step.answer();
@@ -94,7 +82,7 @@ public final class WitnessCheck {
             violations.addAll(
                     ReadCheck.revision(read) > log.lastIndex()
                             ? List.of(new Violation(WRONG_READ, "revision beyond the log of " + about(read)))
-                            : ReadCheck.compare(read, site, comparable));
+                            : ReadCheck.compare(read, site));
         }
         return changes;
     }
@@ -149,7 +137,7 @@ public final class WitnessCheck {
                     .map(ResponseHeader::getRevision)
                     .filter(revision -> isUpdate(operation) ? revision < index : revision != index)
                     .isEmpty();
-            return here && comparable.apply(bodyOf(answered.answer())).equals(comparable.apply(done.body()));
+            return here && bodyOf(answered.answer()).equals(done.body());
         }
         if (operation.outcome() instanceof CallOutcome.Refused<?> refused
                 && expected instanceof ExpectedAnswer.Refused because) {

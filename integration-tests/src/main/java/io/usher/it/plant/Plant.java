@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * The bugs that can be planted. Each changes one method, and a test shows that the checker finds it. Two entries are
- * not bugs, but turn a broker into one of the next release.
+ * The bugs that can be planted. Each changes one method, and a test shows that the checker finds it. Some entries are
+ * not bugs, but turn a broker into one of another release.
  */
 public enum Plant {
     /** Snapshots omit the answer window: a retry after a restart has a second effect. */
@@ -29,6 +29,10 @@ public enum Plant {
             Spoilers.SeemsSynced.class),
     /** A broker that starts reads its term, but not its vote. */
     FORGOTTEN_VOTE("org.apache.ratis.server.impl.ServerState", "initialize", Spoilers.WithoutVote.class),
+    /** Not a bug: founds the site at feature level 2, as an early release did. */
+    OLD_SITE("io.usher.core.command.FoundSite", "featureLevel", Spoilers.LevelTwo.class),
+    /** Not a bug: simulates a release that supports feature levels up to 2. */
+    OLD_BROKER("io.usher.core.model.broker.FeatureLevel", "highest", Spoilers.LevelTwo.class),
     /** Not a bug: simulates a next release that supports one more feature level. */
     NEXT_FEATURE_LEVEL("io.usher.core.model.broker.FeatureLevel", "highest", Spoilers.OneLevelMore.class),
     /** Not a bug: simulates a next release in which creating a folder needs a higher feature level. */

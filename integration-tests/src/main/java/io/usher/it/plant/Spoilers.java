@@ -114,6 +114,16 @@ final class Spoilers {
         }
     }
 
+    /** Returns feature level 2; without its type, for the same reason. */
+    static final class LevelTwo {
+        private LevelTwo() {}
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false, typing = Assigner.Typing.DYNAMIC) Object level) {
+            level = new FeatureLevel(2);
+        }
+    }
+
     /** Makes a new folder need the level after that of this release. */
     static final class FoldersNeedMore {
         private FoldersNeedMore() {}

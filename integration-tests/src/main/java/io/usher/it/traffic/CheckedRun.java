@@ -1,6 +1,5 @@
 package io.usher.it.traffic;
 
-import com.google.protobuf.Message;
 import io.usher.it.client.Endpoint;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * Runs a test whose whole history is checked at its end: records what clients and hosts see, keeps the brokers' logs,
@@ -106,20 +104,15 @@ public final class CheckedRun implements AutoCloseable {
      * workload must be over, all brokers up and all links open.
      */
     public Result finish() {
-        return finish(UnaryOperator.identity());
-    }
-
-    /** The same for brokers of several releases: {@code comparable} removes the fields that not all of them send. */
-    public Result finish(UnaryOperator<Message> comparable) {
         long committed = settle();
         cluster.brokers().parallelStream().forEach(ServerProcess::stop);
-        return check(LogReader.read(keeper.segments(), committed), comparable);
+        return check(LogReader.read(keeper.segments(), committed));
     }
 
     /** The same as {@link #finish()}, but the brokers keep running. */
     public Result finishAndLeaveRunning() {
         long committed = settle();
-        return check(LogReader.read(keeper.segments(), committed), UnaryOperator.identity());
+        return check(LogReader.read(keeper.segments(), committed));
     }
 
     /** Ends all traffic, and returns an index that every broker has applied since. */
@@ -137,18 +130,17 @@ public final class CheckedRun implements AutoCloseable {
         watchers.forEach(Watcher::close);
         fleet.ifPresent(HostFleet::close);
         cluster.brokers().forEach(ServerProcess::end);
-        return check(LogReader.readAll(keeper.segments()), UnaryOperator.identity());
+        return check(LogReader.readAll(keeper.segments()));
     }
 
-    private Result check(CommittedLog log, UnaryOperator<Message> comparable) {
+    private Result check(CommittedLog log) {
         List<WatchRecord> watched = watchers.stream().map(Watcher::record).toList();
         History history = new History(
                 recorder.operations(),
                 watched,
                 fleet.map(HostFleet::stays).orElse(List.of()),
                 fleet.map(HostFleet::renewals).orElse(List.of()));
-        return new Result(
-                WitnessCheck.check(history, log, comparable), WitnessCheck.coverage(history, log), log, history);
+        return new Result(WitnessCheck.check(history, log), WitnessCheck.coverage(history, log), log, history);
     }
 
     /** Reads everything once more from every broker, so that a missing acknowledged change is noticed. */

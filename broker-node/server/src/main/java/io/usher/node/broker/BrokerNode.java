@@ -4,6 +4,7 @@ import io.usher.core.command.RegisterBroker;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.node.accessrecord.AccessRecord;
+import io.usher.node.api.call.FloorGuard;
 import io.usher.node.api.mapping.BrokerMapping;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.feed.EventFeed;
@@ -19,7 +20,6 @@ import io.usher.node.primary.PingSchedule;
 import io.usher.node.primary.PrimaryDuties;
 import io.usher.node.primary.RoutedHostPings;
 import io.usher.node.process.SuspensionClock;
-import io.usher.node.replication.FloorGuard;
 import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.replication.raft.Replication;
 import io.usher.node.replication.ratisfixes.RatisVersion;
@@ -227,7 +227,8 @@ public final class BrokerNode implements AutoCloseable {
                 BuildVersion.text());
         BooleanSupplier isLed = () -> replication.primary().isPresent();
         threads.repeat(
-                ENTRY_TICK, new SelfRegistration(new FloorGuard(replication), replication::members, isLed, self)::tick);
+                ENTRY_TICK,
+                new SelfRegistration(new FloorGuard(replication, self.id()), replication::members, isLed, self)::tick);
     }
 
     /** As {@link Succession#resign}. */

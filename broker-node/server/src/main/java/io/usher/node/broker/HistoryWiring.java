@@ -12,7 +12,7 @@ final class HistoryWiring {
     static LoadHistoryGrpc serve(Calls calls, Replication replication, BrokerThreads threads) {
         LoadHistoryGrpc history = new LoadHistoryGrpc(calls);
         threads.repeat(LoadHistoryGrpc.TICK, () -> {
-            if (replication.primary().isPresent()) {
+            if (replication.primary().isPresent() && !replication.isBelowFloor()) {
                 history.sample(threads.disk());
             }
         });

@@ -5,6 +5,7 @@ import io.usher.core.model.broker.ConfigEntry;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.NotificationMessages;
+import io.usher.node.api.call.FloorGuard;
 import io.usher.node.api.siteconfig.BrokerSections;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.condition.Condition;
@@ -21,7 +22,6 @@ import io.usher.node.notice.SignInServerAlert;
 import io.usher.node.notice.SiteTarget;
 import io.usher.node.notice.Webhook;
 import io.usher.node.replication.Deadline;
-import io.usher.node.replication.FloorGuard;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.raft.Replication;
 import io.usher.node.siteconfig.section.MailSection;
@@ -93,7 +93,11 @@ final class NotificationWiring {
         }
         ExternalReceivers outside = new ExternalReceivers(receiver, threads.notices());
         NotificationSender sender = new NotificationSender(
-                new FloorGuard(replication), replication::leading, messages, outside, System::nanoTime);
+                new FloorGuard(replication, replication.control().self()),
+                replication::leading,
+                messages,
+                outside,
+                System::nanoTime);
         threads.repeat(TICK, sender::tick);
         if (own.isEmpty()) {
             threads.repeat(MAIL_CHECK, this::checkMailServer);

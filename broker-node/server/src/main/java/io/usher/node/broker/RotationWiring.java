@@ -4,11 +4,11 @@ import com.google.common.util.concurrent.MoreExecutors;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.node.api.authority.CertificateAuthorityGrpc;
 import io.usher.node.api.call.Calls;
+import io.usher.node.api.call.FloorGuard;
 import io.usher.node.peer.AuthorityLink;
 import io.usher.node.peer.RotationLink;
 import io.usher.node.peer.RotationService;
 import io.usher.node.pki.TlsDirectory;
-import io.usher.node.replication.FloorGuard;
 import io.usher.node.rotation.LocalRotation;
 import io.usher.node.rotation.RotationDriver;
 import java.util.Optional;
@@ -67,7 +67,7 @@ final class RotationWiring {
                         own, parts.config(), parts.replication()::members, new AuthorityLink(parts.channels()), files))
                 .ifPresent(keeper -> threads.repeat(CertificateKeeper.TICK, keeper::tick));
         local.map(own -> new RotationDriver(
-                        new FloorGuard(parts.replication()),
+                        new FloorGuard(parts.replication(), calls.headers().brokerId()),
                         own,
                         brokers,
                         parts.replication().control()::leading,

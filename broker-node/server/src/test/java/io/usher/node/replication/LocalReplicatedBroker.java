@@ -7,6 +7,8 @@ import io.usher.core.command.CommandContext;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.broker.Site;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.Origin;
@@ -157,6 +159,11 @@ public final class LocalReplicatedBroker implements ReplicatedBroker {
     }
 
     @Override
+    public synchronized Optional<FeatureLevel> siteLevel() {
+        return core.view().site().map(Site::featureLevel);
+    }
+
+    @Override
     public NameForm names() {
         return readNow(BrokerView::names).value();
     }
@@ -165,7 +172,7 @@ public final class LocalReplicatedBroker implements ReplicatedBroker {
     public synchronized <T> CompletionStage<ReadResult<T>> read(
             Freshness freshness, Deadline deadline, Function<BrokerView, T> query) {
         if (freshness == Freshness.STALE) {
-            return CompletableFuture.completedFuture(readNow(query));
+            return CompletableFuture.supplyAsync(() -> readNow(query), Runnable::run);
         }
         linearizableReads++;
         return unlessHeld(() -> {

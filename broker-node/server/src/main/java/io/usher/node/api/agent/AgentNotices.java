@@ -141,7 +141,8 @@ public final class AgentNotices implements AutoCloseable {
     }
 
     private void tell(Function<BrokerView, ConnectResponse.Builder> news) {
-        calls.open(calls.settings().defaultDeadline())
+        // The log that a broker replays may begin below the floor.
+        calls.openAtAnyLevel(calls.settings().defaultDeadline())
                 .read(Freshness.STALE, view -> news.apply(view).build())
                 .thenAccept(found -> streams.values().forEach(stream -> stream.tell(found.value())))
                 .exceptionally(failure -> {

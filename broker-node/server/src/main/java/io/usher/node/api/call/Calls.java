@@ -10,7 +10,6 @@ import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.replication.Deadline;
-import io.usher.node.replication.FloorGuard;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReplicatedBroker;
 import java.time.Duration;
@@ -47,7 +46,7 @@ public final class Calls {
         this.clock = clock;
         this.quotas = new AccountQuotas(clock);
         this.clocks = new ClockCheck(clock, broker::currentLogTime);
-        this.broker = new FloorGuard(broker);
+        this.broker = new FloorGuard(broker, headers.brokerId());
         this.unguarded = broker;
         this.headers = headers;
         this.settings = settings;

@@ -1,11 +1,20 @@
-package io.usher.node.replication;
+package io.usher.node.api.call;
 
+import io.usher.core.command.Refusal.Detail;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.state.BrokerView;
-import io.usher.node.replication.ReplicationException.Meaning;
+import io.usher.node.api.error.ApiException;
+import io.usher.node.replication.Committed;
+import io.usher.node.replication.Deadline;
+import io.usher.node.replication.Freshness;
+import io.usher.node.replication.ReadResult;
+import io.usher.node.replication.ReplicatedBroker;
+import io.usher.node.replication.Submission;
+import io.usher.proto.v1.ErrorReason;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -18,9 +27,11 @@ import java.util.function.Function;
 public final class FloorGuard implements ReplicatedBroker {
 
     private final ReplicatedBroker broker;
+    private final BrokerId self;
 
-    public FloorGuard(ReplicatedBroker broker) {
+    public FloorGuard(ReplicatedBroker broker, BrokerId self) {
         this.broker = broker;
+        this.self = self;
     }
 
     @Override
@@ -55,10 +66,13 @@ public final class FloorGuard implements ReplicatedBroker {
         }
         return view -> {
             if (view.site().isPresent() && !view.featureLevel().covers(FeatureLevel.FLOOR)) {
-                throw new ReplicationException(
-                        Meaning.NOT_READY,
-                        "the site is at feature level " + view.featureLevel() + " and is being raised to "
-                                + FeatureLevel.FLOOR + "; if this lasts, 'usher cluster status' says why");
+                throw ApiException.of(
+                        ErrorReason.ERROR_REASON_BROKER_NOT_SERVING,
+                        new Detail("broker", self.value()),
+                        new Detail(
+                                "found",
+                                "waiting to raise the site from feature level " + view.featureLevel() + " to "
+                                        + FeatureLevel.FLOOR + " (see 'usher cluster status')"));
             }
             return query.apply(view);
         };
