@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An upgrade moves the gateway to its own user. Accounts that every Linux has stand in for the package's two. */
 class GatewayUserHookTest {
-    /** A machine as the manual of the earlier release leaves it. */
+    /** A machine whose gateway has run as the broker's user. */
     private static final String MACHINE = """
             cd "$ROOT" && chmod 755 . && umask 022
             mkdir -p etc/usher var/lib

@@ -9,7 +9,6 @@ import io.usher.node.config.Address;
 import io.usher.node.gateway.AssigningRouter;
 import io.usher.node.gateway.CallFailures;
 import io.usher.node.gateway.HostFailover;
-import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.rdp.RelayException;
 import io.usher.node.gateway.portal.tunnel.TunnelAdmission;
 import io.usher.node.gateway.portal.tunnel.TunnelTarget;
@@ -74,15 +73,6 @@ final class FileTokens implements TunnelAdmission {
         this.assigner = assigner;
         this.accounts = accounts;
         this.clock = clock;
-    }
-
-    /** Whether the brokers can find the sign-in of a token, which those below feature level 4 cannot. */
-    Future<Boolean> areSupported(Exchange exchange, Visitor visitor) {
-        return exchange.after(signIn(SignInToken.sha256(visitor.token())))
-                .map(true)
-                .recover(cause -> Status.fromThrowable(cause).getCode() == Status.Code.INVALID_ARGUMENT
-                        ? Future.succeededFuture(false)
-                        : Future.failedFuture(cause));
     }
 
     /** Returns a token that repeats a request which the brokers have granted; it has fewer than 512 characters. */

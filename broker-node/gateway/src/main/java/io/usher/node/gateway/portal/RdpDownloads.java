@@ -29,7 +29,7 @@ record RdpDownloads(PortalConfig config, PortalSettings settings, FileTokens tok
     Future<JsonObject> of(Exchange exchange, Visitor visitor, AssignSessionRequest request, Assignment assignment) {
         return agentlessHost(exchange, assignment.getHost(), "")
                 .compose(host -> withDomain(exchange, visitor, assignment, host)
-                        .compose(named -> of(exchange, visitor, request, named, host)));
+                        .map(named -> of(exchange, visitor, request, named, host)));
     }
 
     private Future<Assignment> withDomain(
@@ -44,7 +44,7 @@ record RdpDownloads(PortalConfig config, PortalSettings settings, FileTokens tok
         });
     }
 
-    private Future<JsonObject> of(
+    private JsonObject of(
             Exchange exchange,
             Visitor visitor,
             AssignSessionRequest request,
@@ -52,24 +52,21 @@ record RdpDownloads(PortalConfig config, PortalSettings settings, FileTokens tok
             Optional<Host> host) {
         RdpFile file = RdpFile.parse(assignment.getRdpFile());
         // Clients reach an RD Gateway only by HTTPS.
-        boolean isWanted = config.rdpFiles() == PortalConfig.RdpFiles.GATEWAY
+        boolean isTunneled = config.rdpFiles() == PortalConfig.RdpFiles.GATEWAY
                 && RequestSource.of(exchange.context()).isSecure();
-        return (isWanted ? tokens.areSupported(exchange, visitor) : Future.succeededFuture(false)).map(isTunneled -> {
-            if (isTunneled) {
-                // The token decides where the tunnel leads. Clients use this name for the certificate and for Kerberos.
-                file.set("full address", host.flatMap(RdpDownloads::dnsName).orElse(Catalog.id(assignment.getHost())))
-                        .remove("loadbalanceinfo")
-                        .set("gatewayhostname", exchange.origin().substring("https://".length()))
-                        .set("gatewayusagemethod", ALWAYS)
-                        .set("gatewayprofileusagemethod", OWN_SETTINGS)
-                        .set("gatewaycredentialssource", ACCESS_TOKEN)
-                        .set(
-                                "gatewayaccesstoken",
-                                tokens.issue(visitor, exchange.client(), request, assignment.getSession()));
-            }
-            return JsonObject.of(
-                    "file", file.text(), "bytes", Base64.getEncoder().encodeToString(file.bytes()));
-        });
+        if (isTunneled) {
+            // The token decides where the tunnel leads. Clients use this name for the certificate and for Kerberos.
+            file.set("full address", host.flatMap(RdpDownloads::dnsName).orElse(Catalog.id(assignment.getHost())))
+                    .remove("loadbalanceinfo")
+                    .set("gatewayhostname", exchange.origin().substring("https://".length()))
+                    .set("gatewayusagemethod", ALWAYS)
+                    .set("gatewayprofileusagemethod", OWN_SETTINGS)
+                    .set("gatewaycredentialssource", ACCESS_TOKEN)
+                    .set(
+                            "gatewayaccesstoken",
+                            tokens.issue(visitor, exchange.client(), request, assignment.getSession()));
+        }
+        return JsonObject.of("file", file.text(), "bytes", Base64.getEncoder().encodeToString(file.bytes()));
     }
 
     /** A host without NLA is probably xrdp, which takes a domain for the name of a session type. */

@@ -22,7 +22,6 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -39,9 +38,6 @@ final class SignInCookies {
     private static final String NAME = "usher";
     private static final String FACTOR_REQUIRED = "second_factor_required";
     private static final int SALT_BYTES = 16;
-    /** Brokers of earlier releases have no links. */
-    private static final Set<Status.Code> NO_SUCH_LINK = Set.of(Status.Code.NOT_FOUND, Status.Code.UNIMPLEMENTED);
-
     private final SiteClient brokers;
     private final AccountChecks accounts;
 
@@ -150,7 +146,7 @@ final class SignInCookies {
                 .build();
         return exchange.after(brokers.callAsync(SignInServiceGrpc.getGetSignInMethod(), request))
                 .map(answer -> Optional.of(visitor(parts[0], answer.getSignIn(), parts[1]))
-                        // Brokers of earlier releases return an ordinary sign-in.
+                        // Without the name that was typed, no password can be changed.
                         .filter(visitor -> !visitor.secrets().expiredUser().isEmpty()))
                 .recover(cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
                         ? Future.succeededFuture(Optional.empty())
@@ -186,10 +182,9 @@ final class SignInCookies {
                 .build();
         return exchange.after(brokers.callAsync(SignInServiceGrpc.getRedeemSignInLinkMethod(), request))
                 .map(answer -> Optional.of(new Visitor(token, answer.getSignIn(), SignInSecrets.NONE)))
-                .recover(cause ->
-                        NO_SUCH_LINK.contains(Status.fromThrowable(cause).getCode())
-                                ? Future.succeededFuture(Optional.empty())
-                                : Future.failedFuture(cause));
+                .recover(cause -> Status.fromThrowable(cause).getCode() == Status.Code.NOT_FOUND
+                        ? Future.succeededFuture(Optional.empty())
+                        : Future.failedFuture(cause));
     }
 
     private static void setCookie(Exchange exchange, Visitor visitor) {

@@ -103,9 +103,6 @@ final class FakeSite implements AutoCloseable {
     final Map<String, String> credentials = new ConcurrentHashMap<>();
 
     final AtomicBoolean areChecksDue = new AtomicBoolean();
-    /** Whether it finds a sign-in by the hash of its token; brokers below feature level 4 do not. */
-    final AtomicBoolean findsHashes = new AtomicBoolean(true);
-
     final AtomicBoolean areAgentsAway = new AtomicBoolean();
     final List<String> newPasswords = new CopyOnWriteArrayList<>();
     final List<BeginSignInAttemptRequest> begun = new CopyOnWriteArrayList<>();
@@ -214,9 +211,6 @@ final class FakeSite implements AutoCloseable {
                     .build();
         });
         serve(SignInServiceGrpc.getGetSignInMethod(), request -> {
-            if (request.getToken().isEmpty() && !findsHashes.get()) {
-                throw Status.INVALID_ARGUMENT.asRuntimeException();
-            }
             SignIn signIn = signIns.entrySet().stream()
                     .filter(known -> known.getKey().equals(request.getToken())
                             || SignInToken.sha256(known.getKey()).equals(request.getTokenSha256()))

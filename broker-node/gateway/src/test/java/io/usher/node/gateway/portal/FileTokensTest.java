@@ -74,7 +74,6 @@ class FileTokensTest {
     @BeforeEach
     void signIn() throws Exception {
         later = Duration.ZERO;
-        portal.site.findsHashes.set(true);
         portal.site.session.set(Session.getDefaultInstance());
         cookie = portal.cookieOf("alice");
     }
@@ -260,15 +259,6 @@ class FileTokensTest {
 
         assertThat(token).hasSizeLessThan(512);
         assertThat(admit(token, client).ticket()).isEqualTo(FakeSite.TICKET);
-    }
-
-    @Test
-    void withOlderBrokersAFileLeadsToTheHost() throws Exception {
-        portal.site.findsHashes.set(false);
-
-        assertThat(download().getString("file"))
-                .contains("loadbalanceinfo:s:" + FakeSite.TICKET)
-                .doesNotContain("gateway");
     }
 
     @Test

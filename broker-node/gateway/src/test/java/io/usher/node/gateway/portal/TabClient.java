@@ -53,7 +53,8 @@ final class TabClient implements WebSocket.Listener {
 
     @Override
     public CompletionStage<?> onText(WebSocket from, CharSequence text, boolean last) {
-        if (!text.isEmpty()) {
+        // Other texts are heartbeats, and the description of the host.
+        if (!text.isEmpty() && text.charAt(0) != '{') {
             reason.complete(text.toString());
         }
         from.request(1);

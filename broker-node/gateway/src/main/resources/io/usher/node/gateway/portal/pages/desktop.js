@@ -5,7 +5,7 @@ import { CRASHED, untilCrash } from "./ironrdp/crash.js";
 import { lift, makeOpaque, offer, showProgress } from "./curtain.js";
 import { byId } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
-import { isTransferring, transferFiles } from "./files.js";
+import { isUsingClipboard, transferFiles } from "./files.js";
 import { awaitPicture, explainBlackPicture } from "./first-picture.js";
 import { IDLE, IdleTimer } from "./idle.js";
 import { awaitReplacement, dropPicture, keepPicture } from "./interruption.js";
@@ -131,7 +131,7 @@ function settingsChanged(used, seat, isShown) {
       if (!isShown() || JSON.stringify(settings()) === JSON.stringify(used)) {
         return;
       }
-      if (await opening.refresh(seat) && !isTransferring()) {
+      if (await opening.refresh(seat) && !isUsingClipboard()) {
         resolve("changed");
       } else {
         clearTimeout(timer);
@@ -177,7 +177,7 @@ async function connect(seat, logon, watch, idle) {
     watch.start(host, () => onDesktop(host));
     opening.watch({ launch }, connection.signal, watch);
   };
-  const isReplaceable = () => isShown() && !isTransferring();
+  const isReplaceable = () => isShown() && !isUsingClipboard();
   const interruption = Promise.race([changed, switched, watch.failure, idle.expiry]);
   const reason = await untilCrash(() => screen.showDesktop(
     { ...used, launch, onConnected, isReplaceable, interruption }));

@@ -89,12 +89,7 @@ export function transferFiles({ files: provider, helperChannel }, { session, blo
   });
 }
 
-/** Whether connecting again would break a transfer. */
-export function isTransferring() {
-  return isUsingClipboard();
-}
-
-/** Whether changing the desktop's clipboard would break a transfer. */
+/** Whether connecting again, or changing the desktop's clipboard, would break a transfer. */
 export function isUsingClipboard() {
   return transfer !== undefined;
 }
