@@ -20,6 +20,8 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.security.SecurityWarnings;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.proto.v1.SiteServiceGrpc;
+import io.usher.proto.v1.UpdateSecuritySettingsRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,6 +182,32 @@ class OneSecurityModeTest {
                         + usher("site config show --all").out()
                         + usher("security update --help").out())
                 .doesNotContain("strict", "close-tunnels", "notifications.conditions", "unicast");
+    }
+
+    @Test
+    void aFullConfigurationDoesNotStopTheUpgrade() {
+        ConfigEntry full = new ConfigEntry("mail.ca", List.of("x".repeat(256 << 10)), "");
+        broker.commit(new UpdateSiteConfig(Optional.empty(), List.of(full), 1, List.of()));
+        usher("role grant auditor cn:monitor");
+
+        upgrade();
+
+        assertThat(broker.view().featureLevel()).isEqualTo(FeatureLevel.ALWAYS_STRICT);
+    }
+
+    @Test
+    void theApiSaysThatAProtectionStaysOn() throws IOException {
+        upgrade();
+        var request = UpdateSecuritySettingsRequest.newBuilder();
+        request.getSecuritySettingsBuilder().setCloseTunnels(true);
+        request.getUpdateMaskBuilder().addPaths("strict").addPaths("close_tunnels");
+
+        try (SiteChanges site = new SiteChanges(broker)) {
+            var response = SiteServiceGrpc.newBlockingStub(site.channel()).updateSecuritySettings(request.build());
+
+            assertThat(response.getSecuritySettings().getStrict()).isTrue();
+            assertThat(response.getWarningsList()).singleElement().asString().startsWith("strict " + IGNORED);
+        }
     }
 
     private void upgrade() {

@@ -4,16 +4,13 @@ import io.usher.core.event.EnrollmentChange;
 import io.usher.core.event.Event;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
-import io.usher.core.model.broker.ConfigEntry;
 import io.usher.core.model.broker.Site;
-import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.state.BrokerView;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,26 +40,14 @@ public record StrictUpgrade(BrokerView view, Site before) {
         if (changes.stream().anyMatch(change -> change.kind() == AccessChange.Kind.HOST_ACCOUNTS)) {
             site = site.with(site.securitySettings().withHostAccountRoles(), position);
         }
-        return changes.isEmpty() ? site : site.withConfig(Optional.of(listing(changes, position)));
+        List<String> ids = changes.stream().map(AccessChange::id).toList();
+        return ids.isEmpty()
+                ? site
+                : site.withConfig(Optional.of(view.config().withFirstOf(AccessChanges.KEY, ids, position)));
     }
 
     private static SharedAddress withUnicast(SharedAddress address) {
         return new SharedAddress(address.host(), address.routerId(), address.createdMillis(), address.isVirtualIp());
-    }
-
-    private SiteConfig listing(List<AccessChange> changes, LogPosition position) {
-        List<String> ids = changes.stream()
-                .map(AccessChange::id)
-                .limit(ConfigEntry.MAX_ITEMS)
-                .toList();
-        return new SiteConfig(
-                Stream.concat(
-                                view.config().entries().stream()
-                                        .filter(entry -> !entry.key().equals(AccessChanges.KEY)),
-                                Stream.of(new ConfigEntry(AccessChanges.KEY, ids, "")))
-                        .sorted(Comparator.comparing(ConfigEntry::key))
-                        .toList(),
-                position);
     }
 
     /** Logins had no end, so their year begins now. */

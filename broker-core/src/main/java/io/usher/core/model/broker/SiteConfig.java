@@ -2,6 +2,8 @@ package io.usher.core.model.broker;
 
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.Range;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,17 +29,39 @@ public record SiteConfig(List<ConfigEntry> entries, LogPosition changed) {
     /** Returns a copy of entries that are in order and within the limits, and throws for any others. */
     public static List<ConfigEntry> requireValid(List<ConfigEntry> entries) {
         Range.require("number of keys", entries.size(), 0, MAX_KEYS);
-        long characters = entries.stream()
-                .flatMap(entry -> entry.values().stream())
-                .mapToLong(String::length)
-                .sum();
-        Range.require("number of characters in all values", characters, 0, MAX_CHARACTERS);
+        Range.require("number of characters in all values", characters(entries), 0, MAX_CHARACTERS);
         for (int i = 1; i < entries.size(); i++) {
             if (entries.get(i - 1).key().compareTo(entries.get(i).key()) >= 0) {
                 throw new IllegalArgumentException("keys must be unique and in order");
             }
         }
         return List.copyOf(entries);
+    }
+
+    /** The configuration with as many values of a further key as there is room for. */
+    public SiteConfig withFirstOf(String key, List<String> values, LogPosition position) {
+        List<ConfigEntry> all = new ArrayList<>(entries);
+        all.removeIf(entry -> entry.key().equals(key));
+        long room = MAX_CHARACTERS - characters(all);
+        List<String> fitting = new ArrayList<>();
+        for (String value : values) {
+            if (fitting.size() < ConfigEntry.MAX_ITEMS && value.length() <= room) {
+                fitting.add(value);
+                room -= value.length();
+            }
+        }
+        if (!fitting.isEmpty() && all.size() < MAX_KEYS) {
+            all.add(new ConfigEntry(key, fitting, ""));
+        }
+        all.sort(Comparator.comparing(ConfigEntry::key));
+        return new SiteConfig(all, position);
+    }
+
+    private static long characters(List<ConfigEntry> entries) {
+        return entries.stream()
+                .flatMap(entry -> entry.values().stream())
+                .mapToLong(String::length)
+                .sum();
     }
 
     /** The entry of a key that is set. */

@@ -121,6 +121,7 @@ public final class SiteGrpc extends SiteServiceGrpc.SiteServiceImplBase {
                     .thenApply(updated -> UpdateSecuritySettingsResponse.newBuilder()
                             .setHeader(updated.header())
                             .setSecuritySettings(updated.object())
+                            .addAllWarnings(SecuritySettingsKind.ignored(request, updated.object()))
                             .build());
         });
     }

@@ -10,7 +10,11 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Update;
 import io.usher.node.api.field.FieldChecks;
+import io.usher.node.wire.AlwaysOn;
+import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.SecuritySettings;
+import io.usher.proto.v1.UpdateSecuritySettingsRequest;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads and replaces the security settings, which share the etag of the site. */
@@ -19,6 +23,19 @@ public record SecuritySettingsKind() implements Update.Kind<SecuritySettings> {
     @Override
     public Optional<Update.Versioned<SecuritySettings>> find(BrokerView view) {
         return view.site().map(site -> new Update.Versioned<>(SecuritySettingsMapping.toProto(site), site.changed()));
+    }
+
+    /** Returns a warning for each protection that stayed on against a request. */
+    public static List<String> ignored(UpdateSecuritySettingsRequest request, SecuritySettings result) {
+        return SettingKey.accepted(SecuritySettings.getDescriptor()).stream()
+                .filter(key -> key.isAlwaysOn()
+                        && request.getUpdateMask()
+                                .getPathsList()
+                                .contains(key.field().getName()))
+                .filter(key -> key.valueIn(result).equals(true)
+                        && key.valueIn(request.getSecuritySettings()).equals(false))
+                .map(key -> AlwaysOn.notice(key.name()))
+                .toList();
     }
 
     @Override

@@ -19,6 +19,8 @@ import io.usher.node.factor.SiteKey;
 import io.usher.node.replication.Freshness;
 import io.usher.node.siteconfig.ConfigCatalog;
 import io.usher.node.siteconfig.ConfigValues;
+import io.usher.node.siteconfig.section.UpgradeSection;
+import io.usher.node.wire.AlwaysOn;
 import io.usher.node.wire.ConfigTexts;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.UpdateSiteConfigRequest;
@@ -108,9 +110,17 @@ public final class ConfigUpdates {
                                     .setHeader(call.header(Call.accepted(committed)))
                                     .addAllChangedKeys(after.differences(before))
                                     .addAllWarnings(warnings)
+                                    .addAllWarnings(ignored(before, after))
                                     .addAllWarnings(current.signIns().warnings(after))
                                     .setEndedSignIns(current.signIns().count(after))
                                     .build()));
+        }
+
+        private static List<String> ignored(SiteConfig before, SiteConfig after) {
+            String key = UpgradeSection.CONDITIONS.name();
+            return after.values(key).contains("false") && !before.values(key).contains("false")
+                    ? List.of(AlwaysOn.notice(key))
+                    : List.of();
         }
 
         private static boolean isConflict(Reply reply) {

@@ -472,7 +472,7 @@ export const MESSAGES = {
   "SiteConfigMachine": {"machine": "text", "section": "text", "state": "text", "detail": "text"},
   "SiteConfigSection": {
     "id": "text", "title": "text", "help": "text", "settings": "SiteConfigSetting[]", "testable": "flag",
-    "testsUser": "flag", "machines": "SiteConfigMachine[]",
+    "testsUser": "flag", "machines": "SiteConfigMachine[]", "hidden": "flag",
   },
   "SiteConfigSetting": {
     "key": "text", "label": "text", "help": "text", "type": "text", "choices": "text[]", "defaultValues": "text[]",
@@ -501,7 +501,9 @@ export const MESSAGES = {
   "UpdatePoolResponse": {"header": "ResponseHeader", "pool": "Pool"},
   "UpdateResourceResponse": {"header": "ResponseHeader", "resource": "Resource"},
   "UpdateScheduleResponse": {"header": "ResponseHeader", "schedule": "Schedule"},
-  "UpdateSecuritySettingsResponse": {"header": "ResponseHeader", "securitySettings": "SecuritySettings"},
+  "UpdateSecuritySettingsResponse": {
+    "header": "ResponseHeader", "securitySettings": "SecuritySettings", "warnings": "text[]",
+  },
   "UpdateSiteConfigResponse": {
     "header": "ResponseHeader", "changedKeys": "text[]", "warnings": "text[]", "endedSignIns": "number",
   },
@@ -736,21 +738,9 @@ export const SETTINGS = {
     label: "Use the microphone", option: "microphone",
     comment: "Whether its .rdp files ask the client to pass on its microphone. A tab has none.",
   },
-  "SecuritySettings.strict": {
-    label: "Strict mode", negatable: true, option: "strict",
-    comment: "Whether the rules apply that could lock out users or programs of an upgraded site. The manual lists them.",
-  },
   "SecuritySettings.hostAccountRoles": {
     label: "Give roles to host accounts", negatable: true, option: "host-account-roles",
-    comment: "Whether users who sign in with a host account get roles on a strict site, although root on any host can create such an account.",
-  },
-  "SecuritySettings.groupsFollowDomains": {
-    label: "Treat groups' domains like users' domains", negatable: true, option: "groups-follow-domains",
-    comment: "Whether the site's rule for the domains of users applies to groups in all access rules and roles. Otherwise it applies only where membership counts against the user.",
-  },
-  "SecuritySettings.restrictAuditors": {
-    label: "Show sign-ins only to auditors who are reporters", negatable: true, option: "restrict-auditors",
-    comment: "Whether auditors need the role reporter to read sign-ins and decisions.",
+    comment: "Whether users who sign in with a host account get roles, although root on any host can create such an account.",
   },
   "SecuritySettings.signInLifetime": {
     label: "Sign-in lifetime", default: "12h", min: "5m", max: "30d", option: "sign-in-lifetime",
@@ -783,18 +773,6 @@ export const SETTINGS = {
   "SecuritySettings.portalUrl": {
     label: "Portal URL", option: "portal-url",
     comment: "Address of the portal in links, https://HOST or https://HOST:PORT. If it is empty, links have the portal's first name, or else the site's address.",
-  },
-  "SecuritySettings.verifyAgentlessHosts": {
-    label: "Verify the certificates of agentless hosts", negatable: true, option: "verify-agentless-hosts",
-    comment: "Whether the certificates of agentless hosts are recorded, and unproven changes refused.",
-  },
-  "SecuritySettings.preventLockouts": {
-    label: "Refuse revocations that lock everyone out", negatable: true, option: "prevent-lockouts",
-    comment: "Whether a revocation that locks everyone out is refused unless it explicitly allows a lockout.",
-  },
-  "SecuritySettings.closeTunnels": {
-    label: "Disconnect RDP clients when their sign-in ends", negatable: true, option: "close-tunnels",
-    comment: "Whether an RDP client's tunnel closes when its sign-in ends or its account is disabled. Applies to tunnels that open from now on.",
   },
   "Site.displayName": {label: "Site name", max: "512", option: "display-name", comment: "Display name of the site."},
   "Site.hostLease": {
