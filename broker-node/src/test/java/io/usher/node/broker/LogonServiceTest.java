@@ -32,12 +32,14 @@ import io.usher.node.process.KernelBootClock;
 import io.usher.node.telemetry.SensitiveLogFilter;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.node.wire.BrokerSecurity;
+import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.CheckPasswordRequest;
 import io.usher.proto.v1.CheckPasswordResponse;
 import io.usher.proto.v1.ControlHostLogonsRequest;
 import io.usher.proto.v1.CreatePoolRequest;
 import io.usher.proto.v1.CreateResourceRequest;
+import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.PoolServiceGrpc;
@@ -47,6 +49,8 @@ import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.ResourceServiceGrpc;
 import io.usher.proto.v1.SessionServiceGrpc;
 import io.usher.proto.v1.ShadowServiceGrpc;
+import io.usher.proto.v1.SignIn;
+import io.usher.proto.v1.SignInServiceGrpc;
 import io.usher.proto.v1.StartShadowRequest;
 import io.usher.proto.v1.StartShadowResponse;
 import java.io.IOException;
@@ -90,6 +94,8 @@ class LogonServiceTest {
     private final FakeAccounts office = new FakeAccounts("vera", "otto");
     private final AgentThreads threads = AgentThreads.start();
     private final Map<String, Agent> agents = new HashMap<>();
+    /** The hash of a sign-in of each session's user. */
+    private final Map<String, String> signIns = new HashMap<>();
 
     private Path folder;
     private FoundedSite site;
@@ -137,8 +143,8 @@ class LogonServiceTest {
 
     @Test
     @Order(1)
-    void anOldAgentIsNeverAskedAndTheErrorsSaySo() throws IOException {
-        startAgent("old", "archive", Optional.empty());
+    void anAgentThatAnswersNoQuestionsIsNeverAskedAndTheErrorsSaySo() throws IOException {
+        startAgent("mute", "archive", Optional.empty());
         String session = assign("vera", "archive");
 
         Errors password = Errors.of(() -> check("vera", PASSWORD));
@@ -324,13 +330,21 @@ class LogonServiceTest {
     }
 
     private String assign(String user, String resource) {
-        return SessionServiceGrpc.newBlockingStub(portal)
+        String token = SignInToken.create();
+        SignInServiceGrpc.newBlockingStub(portal)
+                .createSignIn(CreateSignInRequest.newBuilder()
+                        .setToken(token)
+                        .setSignIn(SignIn.newBuilder().setUser(user).setMethod(SignIn.Method.METHOD_DIRECTORY))
+                        .build());
+        String session = SessionServiceGrpc.newBlockingStub(portal)
                 .assignSession(AssignSessionRequest.newBuilder()
                         .setUser(user)
                         .setResource("resources/" + resource)
                         .build())
                 .getAssignment()
                 .getSession();
+        signIns.put(session, SignInToken.sha256(token));
+        return session;
     }
 
     private CheckPasswordResponse check(String user, String password) {
@@ -345,6 +359,7 @@ class LogonServiceTest {
         return LogonServiceGrpc.newBlockingStub(portal)
                 .prepareLogon(PrepareLogonRequest.newBuilder()
                         .setSession(session)
+                        .setSignInTokenSha256(signIns.getOrDefault(session, ""))
                         .setOneTimePassword(true)
                         .build());
     }
