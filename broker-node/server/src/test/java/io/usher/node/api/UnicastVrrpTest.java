@@ -2,10 +2,13 @@ package io.usher.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.command.FoundSite;
 import io.usher.core.command.MarkGatewayDown;
 import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.command.SetSharedAddress;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.broker.SiteId;
+import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.proto.v1.GatewayServiceGrpc;
 import io.usher.proto.v1.GetPortalIdentityRequest;
@@ -23,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** A site changes from multicast to unicast only as a whole. */
 class UnicastVrrpTest {
     private static final String ADDRESS = "10.0.0.100";
-    private final ApiFixture api = new ApiFixture().furnish();
+    private final ApiFixture api = new ApiFixture();
     private final SharedAddressServiceGrpc.SharedAddressServiceBlockingStub service =
             SharedAddressServiceGrpc.newBlockingStub(api.channel);
 
@@ -34,7 +37,7 @@ class UnicastVrrpTest {
 
     @Test
     void anUpgradedSiteSwitchesAllItsGatewaysAtOnce() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.FLOOR));
+        api.broker.apply(new FoundSite(new SiteId("test"), "", SiteSettings.DEFAULTS, FeatureLevel.FLOOR));
         register("g1", "10.0.0.1");
         register("g2", "192.168.0.2", "10.0.0.2");
         api.broker.apply(new SetSharedAddress(ADDRESS, 7, false));
@@ -50,7 +53,7 @@ class UnicastVrrpTest {
 
     @Test
     void aNewAddressHasUnicast() {
-        api.broker.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
+        api.furnish();
         register("g1", "10.0.0.1");
 
         set(ADDRESS);
