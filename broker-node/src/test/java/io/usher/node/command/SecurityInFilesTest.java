@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The section security of settings files and copies, at each feature level. */
 class SecurityInFilesTest {
 
-    private static final String PROTECTED = "security update  --second-factor required --enroll-until 2027-03-01";
+    private static final String PROTECTED = "security update --second-factor required --enroll-until 2027-03-01";
 
     @TempDir
     private Path folder;

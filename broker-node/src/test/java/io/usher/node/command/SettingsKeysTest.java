@@ -105,6 +105,7 @@ class SettingsKeysTest {
 
     private static Set<String> names(CommandLine command) {
         return command.getCommandSpec().options().stream()
+                .filter(option -> !option.hidden())
                 .map(SettingsKeysTest::name)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

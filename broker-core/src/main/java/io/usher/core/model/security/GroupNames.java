@@ -31,8 +31,8 @@ public record GroupNames(NameForm names, List<String> known) {
     public record Group(String name, String domain) {}
 
     /**
-     * The rule for the groups of one user. It knows the aliases, the domains of the directory and the provider, and
-     * that of the user.
+     * The rule for the groups of one user. It knows the aliases, the domains of the directory, the provider and
+     * Windows, and that of the user.
      *
      * @param user as the source of the groups names the user; never a name that the user can choose
      */
@@ -61,7 +61,9 @@ public record GroupNames(NameForm names, List<String> known) {
                         config.values("sign-in.directory.base").stream().map(GroupNames::domainOfEntry),
                         config.values("sign-in.directory.account").stream().map(UserDomains::domainOf),
                         config.values("sign-in.directory.bind-as").stream().map(UserDomains::domainOf),
-                        config.values("sign-in.oidc.domains").stream())
+                        config.values("sign-in.oidc.domains").stream(),
+                        config.values("windows.domain").stream(),
+                        config.values("windows.netbios-name").stream())
                 .flatMap(domains -> domains)
                 .toList();
     }

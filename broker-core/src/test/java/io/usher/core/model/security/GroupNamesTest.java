@@ -39,6 +39,8 @@ class GroupNamesTest {
             vera              | sign-in.directory.account | usher@corp.example       | staff@corp.example    | true
             vera              | sign-in.directory.bind-as | ACME\\{user}             | ACME\\staff           | true
             vera              | sign-in.oidc.domains      | Corp.Example             | staff@corp.example    | true
+            vera              | windows.domain            | corp.example             | staff@corp.example    | true
+            vera              | windows.netbios-name      | ACME                     | acme\\staff           | true
             """)
     void rulesAndRolesDropOnlyAKnownDomain(String user, String key, String value, String group, boolean isStaff) {
         List<ConfigEntry> config = key == null ? List.of() : List.of(new ConfigEntry(key, List.of(value), ""));

@@ -127,6 +127,15 @@ class OwnAffairsTest {
     }
 
     @Test
+    void aClientCannotTurnAPartOfItsGroupsNameIntoADomain() {
+        Caller alice = somebody("alice", Role.CLIENT, "IT@Home-Office");
+        api.actAs(alice);
+
+        assertThat(Errors.of(() -> assign("alice@home-office")).message()).contains("must give its own name");
+        assertThat(ClientScopeOf.groups(alice, request("alice"))).containsExactly("IT@Home-Office");
+    }
+
+    @Test
     void aClientCannotSayThatItComesFromElsewhere() {
         AssignSessionRequest lying = request("alice").toBuilder()
                 .setClientAddress("10.9.9.9")

@@ -26,7 +26,7 @@ public final class UpgradeSection implements ConfigSection {
                     AccessChanges.KEY,
                     new ListType<>(OptionTypes.text("CHANGE", "a change of access", text -> !text.isEmpty())),
                     "[TUNNELS]",
-                    "The changes of access that 'usher cluster status' reports after an upgrade. Unset it to accept them."));
+                    "The changes of access that the status reports after an upgrade. Unset it to accept them."));
 
     @Override
     public String id() {
