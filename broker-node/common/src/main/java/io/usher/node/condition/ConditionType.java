@@ -43,7 +43,9 @@ public enum ConditionType {
     ACCESS_RECORD(Severity.WARNING, "A broker cannot write its access record"),
     CLOCK(Severity.WARNING, "Clocks differ"),
     ACCESS_CHANGED(Severity.WARNING, "An upgrade changes someone's access, and an administrator should review that"),
-    UPGRADE_BLOCKED(Severity.WARNING, "A broker cannot raise the feature level: another is too old, or a backup fails"),
+    UPGRADE_BLOCKED(
+            Severity.WARNING,
+            "An upgrade cannot finish: a broker is too old, a backup fails, or no administrator would be left"),
     OTHER(Severity.WARNING, "A broker of a later release reports a condition that this one does not know"),
     SECURITY_SETTINGS(Severity.ADVICE, "The site is less protected than a new one"),
     REDUNDANCY(

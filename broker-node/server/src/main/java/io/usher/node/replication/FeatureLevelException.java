@@ -2,7 +2,9 @@ package io.usher.node.replication;
 
 import io.usher.core.command.Command;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.state.BrokerView;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /** A command was not submitted: it needs a higher feature level than the site has. */
 public final class FeatureLevelException extends RuntimeException {
@@ -24,6 +26,14 @@ public final class FeatureLevelException extends RuntimeException {
         return site.covers(command.needs())
                 ? Optional.empty()
                 : Optional.of(new FeatureLevelException(command.needs(), site));
+    }
+
+    /** Fails with this exception unless the site allows the command. Asks the primary, since a broker may be behind. */
+    public static CompletionStage<Void> check(ReplicatedBroker broker, Submission submission) {
+        return broker.read(Freshness.LINEARIZABLE, submission.deadline(), BrokerView::featureLevel)
+                .thenAccept(level -> of(submission.command(), level.value()).ifPresent(refusal -> {
+                    throw refusal;
+                }));
     }
 
     /** The level that the command needs. */

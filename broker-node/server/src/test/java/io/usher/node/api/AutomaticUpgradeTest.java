@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status.Code;
 import io.usher.core.command.CreatePool;
 import io.usher.core.command.FoundSite;
+import io.usher.core.command.GrantRole;
 import io.usher.core.command.RegisterGateway;
 import io.usher.core.command.RegisterHost;
 import io.usher.core.model.broker.BrokerId;
@@ -18,6 +19,8 @@ import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.security.IdentityPattern;
+import io.usher.core.model.security.Role;
 import io.usher.node.api.membership.AutomaticUpgrade;
 import io.usher.node.api.membership.PrimaryCalls;
 import io.usher.node.api.membership.SiteUpgrade;
@@ -169,6 +172,23 @@ class AutomaticUpgradeTest {
         nanos.addAndGet(Duration.ofMinutes(1).toNanos());
         assertThat(afterTick()).isEqualTo(FeatureLevel.highest());
         assertThat(upgrade.conditions()).isEmpty();
+    }
+
+    @Test
+    void waitsForAnAdministratorWhoIsNoMachine() {
+        found(FeatureLevel.FLOOR);
+        register("h1", PRESENT);
+        api.broker.apply(new GrantRole(new IdentityPattern("cn:h1"), Role.ADMIN));
+
+        assertThat(afterTick()).isEqualTo(FeatureLevel.FLOOR);
+        assertThat(Condition.texts(upgrade.conditions()))
+                .singleElement()
+                .asString()
+                .contains("role grant admin");
+        assertThat(backups).isEmpty();
+
+        api.broker.apply(new GrantRole(new IdentityPattern("cn:anna"), Role.ADMIN));
+        assertThat(afterTick()).isEqualTo(FeatureLevel.highest());
     }
 
     @Test

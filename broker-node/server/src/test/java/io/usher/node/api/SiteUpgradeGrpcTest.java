@@ -11,7 +11,6 @@ import io.usher.core.model.broker.SiteSettings;
 import io.usher.node.primary.JoiningBrokers.JoiningBroker;
 import io.usher.node.replication.GroupMembers;
 import io.usher.proto.v1.AddBrokerRequest;
-import io.usher.proto.v1.GetSiteRequest;
 import io.usher.proto.v1.UpgradeSiteRequest;
 import io.usher.proto.v1.UpgradeSiteResponse;
 import io.usher.proto.v1.UpgradeSiteResponse.BrokerLevel;
@@ -134,6 +133,6 @@ class SiteUpgradeGrpcTest {
     }
 
     private int level() {
-        return api.site().getSite(GetSiteRequest.getDefaultInstance()).getSite().getFeatureLevel();
+        return api.broker.siteLevel().orElseThrow().value();
     }
 }

@@ -1,7 +1,6 @@
 package io.usher.node.api.backup;
 
 import com.google.protobuf.util.Timestamps;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.state.BrokerView;
 import io.usher.node.backup.BackupState;
 import io.usher.node.condition.Condition;
@@ -42,9 +41,7 @@ public final class BackupStatuses {
 
     /** Warns of a site without a schedule. One without roles is a demo, which listens on loopback only. */
     public static List<String> warnings(BrokerView view) {
-        boolean isMissing = view.featureLevel().covers(FeatureLevel.SITE_CONFIG)
-                && !view.roles().grants().isEmpty()
-                && !isScheduled(view);
+        boolean isMissing = !view.roles().grants().isEmpty() && !isScheduled(view);
         return isMissing ? List.of("backups are not scheduled; run 'usher backup schedule'") : List.of();
     }
 

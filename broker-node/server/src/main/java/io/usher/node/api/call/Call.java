@@ -59,7 +59,7 @@ public final class Call {
     }
 
     /** Returns the same call as a dry run: its commands are decided but not committed. */
-    Call asDryRun() {
+    public Call asDryRun() {
         return new Call(new DryRunBroker(broker), headers, deadline, origin);
     }
 

@@ -25,6 +25,7 @@ final class ErrorTable {
         requests();
         access();
         SiteErrors.rows().forEach(ErrorTable::put);
+        SiteErrors.upgradeRows().forEach(ErrorTable::put);
         GatewayErrors.rows().forEach(ErrorTable::put);
         PowerErrors.rows().forEach(ErrorTable::put);
         ScheduleErrors.rows().forEach(ErrorTable::put);

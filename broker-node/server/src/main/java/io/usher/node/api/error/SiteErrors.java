@@ -27,7 +27,12 @@ final class SiteErrors {
                 row(
                         Code.INVALID_ARGUMENT,
                         "several sites are served here and the call does not say which it means, expected one of:"
-                                + " {served}; name one of these in the header usher-site"),
+                                + " {served}; name one of these in the header usher-site"));
+    }
+
+    /** The same for upgrades. */
+    static Map<String, Row> upgradeRows() {
+        return Map.of(
                 "FEATURE_LEVEL_TOO_LOW",
                 row(
                         Code.FAILED_PRECONDITION,

@@ -130,6 +130,11 @@ public final class AutomaticUpgrade {
         if (isOfBackup(refusal)) {
             return Optional.of(StatusMapping.explain(refusal).message());
         }
+        if (refusal.reason() == ErrorReason.ERROR_REASON_LAST_ADMINISTRATOR) {
+            return Optional.of(
+                    "the upgrade cannot finish, because only machines have the role admin, and would lose it;"
+                            + " grant it to a person with 'usher role grant admin IDENTITY'");
+        }
         return refusal.details().stream()
                 .filter(detail ->
                         wanted.equals(FeatureLevel.FLOOR) && detail.key().equals(SiteUpgrade.HOLDERS))

@@ -166,14 +166,13 @@ public final class BrokerAddition {
      * known.
      */
     private static CompletionStage<Optional<RegisterBroker>> registered(Call call, BrokerId id) {
-        return call.read(Freshness.LINEARIZABLE, view -> new Known(view.broker(id), view.featureLevel()))
-                .thenCompose(found -> {
-                    boolean isKept = call.origin().isPresent();
-                    Optional<RegisterBroker> recorded = found.value().broker().map(BrokerAddition::again);
-                    return isKept && recorded.isEmpty() && !call.deadline().isOver()
-                            ? RetryDelays.shortly().thenCompose(waited -> registered(call, id))
-                            : CompletableFuture.completedFuture(recorded.filter(known -> isKept));
-                });
+        return call.read(Freshness.LINEARIZABLE, view -> view.broker(id)).thenCompose(found -> {
+            boolean isKept = call.origin().isPresent();
+            Optional<RegisterBroker> recorded = found.value().map(BrokerAddition::again);
+            return isKept && recorded.isEmpty() && !call.deadline().isOver()
+                    ? RetryDelays.shortly().thenCompose(waited -> registered(call, id))
+                    : CompletableFuture.completedFuture(recorded.filter(known -> isKept));
+        });
     }
 
     private static RegisterBroker again(BrokerProfile broker) {

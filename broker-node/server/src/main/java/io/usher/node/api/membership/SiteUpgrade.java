@@ -79,7 +79,8 @@ public final class SiteUpgrade {
                 .thenCompose(site -> site.featureLevel().covers(wanted)
                         ? levels.ask(wanted)
                         : checked(site, wanted)
-                                .thenCompose(asked -> saved(site))
+                                .thenCompose(asked -> commit(call.asDryRun(), wanted, asked))
+                                .thenCompose(allowed -> saved(site))
                                 .thenCompose(file -> checked(site, wanted)))
                 .thenCompose(asked -> commit(call, wanted, asked));
     }

@@ -44,7 +44,6 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -240,16 +239,9 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
 
     @Override
     public CompletionStage<Committed> submit(Submission submission) {
-        // Checked before forwarding, too: a primary of an older version would write commands that it cannot read.
-        if (replica.featureLevel().covers(submission.command().needs())) {
-            return clock.submit(router, submission);
-        }
-        // The replica may be behind, for example after a restart.
-        return read(Freshness.LINEARIZABLE, submission.deadline(), BrokerView::featureLevel)
-                .thenApply(level -> FeatureLevelException.of(submission.command(), level.value()))
-                .thenCompose(refused -> refused.isPresent()
-                        ? CompletableFuture.failedFuture(refused.get())
-                        : clock.submit(router, submission));
+        return replica.featureLevel().covers(submission.command().needs())
+                ? clock.submit(router, submission)
+                : FeatureLevelException.check(this, submission).thenCompose(met -> clock.submit(router, submission));
     }
 
     @Override
