@@ -79,7 +79,8 @@ public final class SavedText {
         if (zero >= 0) {
             throw new UnreadableTextException(
                     line(text, zero),
-                    "found a zero byte, as in a binary file, UTF-32, or UTF-16 without a byte order mark; save it as UTF-8");
+                    "found a zero byte, as in a binary file, UTF-32, or UTF-16 without a byte order mark;"
+                            + " save it as UTF-8");
         }
         return text;
     }

@@ -1,5 +1,6 @@
 package io.usher.node.pki;
 
+import com.google.common.base.CharMatcher;
 import io.usher.node.files.SavedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -38,6 +39,7 @@ public final class PemContents {
 
     private static final String BEGIN = "-----BEGIN ";
     private static final Pattern BOUNDARY = Pattern.compile("-----(BEGIN|END) [A-Z0-9 ]+-----");
+    private static final CharMatcher MARGIN = CharMatcher.whitespace().or(CharMatcher.is('>'));
     private static final int STORE_VERSION = 3;
 
     private final Path file;
@@ -140,12 +142,12 @@ public final class PemContents {
             throw new GeneralSecurityException(
                     file + " holds an SSH key; convert a copy of it to PEM: ssh-keygen -p -m PKCS8 -f COPY");
         }
-        // Text copied out of a mail or a configuration has indented lines, or has lost its line breaks. If the last
-        // line had none, the appended text begins within it.
+        // Text copied out of a mail or a configuration has indented or quoted lines, or has lost its line breaks. If
+        // the last line had none, the appended text begins within it.
         String lines = BOUNDARY.matcher(text)
                 .replaceAll("\n$0\n")
                 .lines()
-                .map(String::strip)
+                .map(MARGIN::trimFrom)
                 .collect(Collectors.joining("\n"));
         try (PEMParser parser = new PEMParser(new StringReader(lines))) {
             for (Object part = parser.readObject(); part != null; part = parser.readObject()) {

@@ -34,6 +34,8 @@ import org.bouncycastle.util.io.pem.PemObject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Certificates and keys in the forms in which authorities, openssl and Windows save them. */
 class IdentityTest {
@@ -76,6 +78,14 @@ class IdentityTest {
         for (Path file : List.of(certificate, key)) {
             Files.writeString(file, "\uFEFF" + Files.readString(file).replace("\n", "\r\n"));
         }
+
+        assertThat(read().chain()).containsExactly(broker.certificate());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" ", "\r\n> ", "\n\u00a0\u00a0"})
+    void isReadAsItIsCopiedOutOfAMail(String lineBreak) throws Exception {
+        Files.writeString(certificate, ("Hello,\n" + Files.readString(certificate)).replace("\n", lineBreak));
 
         assertThat(read().chain()).containsExactly(broker.certificate());
     }
