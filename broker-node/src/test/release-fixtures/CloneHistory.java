@@ -7,7 +7,7 @@ import java.util.function.BiConsumer;
 /** The histories of {@link CloneWorld}, with personal desktops, failing drivers and restores. */
 public final class CloneHistory {
 
-    /** {@code make} adds a call of this to a copy of {@link Farm}, before each command. */
+    /** {@code compile} adds a call of this to a copy of {@link Farm}, before each command. */
     static BiConsumer<Broker, Step> listener;
 
     public static void run(int seed, int steps, BiConsumer<Broker, Step> beforeEachCommand) {

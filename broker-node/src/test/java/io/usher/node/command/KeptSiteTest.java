@@ -2,7 +2,6 @@ package io.usher.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -10,6 +9,7 @@ import io.usher.core.Broker;
 import io.usher.core.PolicyReplay;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.FoundSite;
+import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
@@ -36,6 +36,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,7 +45,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What a site of a released commit left opens whole: its store, a backup and its exported settings. That release's own
- * answers lie beside them; the present commands must say all that stands there, and may say more.
+ * answers lie beside them. Once the site is raised to the highest level, the present commands must say all that stands
+ * there, except for the differences that are named here, and may say more.
  */
 class KeptSiteTest {
 
@@ -70,6 +73,14 @@ class KeptSiteTest {
     private static final List<String> QUESTIONS_SINCE_LEVEL_4 =
             List.of("security get", "branding get", "gateway list", "sign-in list", "second-factor list");
     private static final List<String> QUESTIONS_SINCE_LEVEL_5 = List.of("credential list");
+
+    private static final List<String> PROTECTIONS = List.of(
+            "strict",
+            "groupsFollowDomains",
+            "restrictAuditors",
+            "verifyAgentlessHosts",
+            "preventLockouts",
+            "closeTunnels");
 
     @TempDir
     private Path folder;
@@ -105,11 +116,15 @@ class KeptSiteTest {
     @ParameterizedTest
     @EnumSource
     void theExportedSettingsMakeASiteLikeIt(KeptFiles kept) throws IOException {
-        try (SampleBroker broker = new SampleBroker(newSite(levelOf(kept)))) {
-            Run copy = run(broker, "site copy-settings --from-file " + kept.file("settings.json"));
+        try (SampleBroker broker = new SampleBroker(newSite())) {
+            // Templates name a power driver, and this broker's has another name.
+            String settings = Files.readString(kept.file("settings.json")).replace("\"vm:", "\"kvm:");
+            Path file = Files.writeString(folder.resolve("settings.json"), settings);
+
+            Run copy = run(broker, "site copy-settings --from-file " + file);
 
             assertThat(copy.exit()).as(copy.err()).isZero();
-            JsonElement written = kept.json("settings.json");
+            JsonElement written = JsonParser.parseString(settings);
             // The only thing in it that is the other site's own.
             written.getAsJsonObject().getAsJsonObject("site").remove("displayName");
             if (kept.level().covers(FeatureLevel.SITE_CONFIG)) {
@@ -118,7 +133,8 @@ class KeptSiteTest {
             }
             JsonElement copied =
                     JsonParser.parseString(run(broker, "site export-settings").out());
-            assertThat(asFarAs(written, copied)).isEqualTo(written);
+            assertThat(new JsonDifferences().compare("", written, copied).found())
+                    .isEqualTo(protectionsTurnedOn("", written));
         }
     }
 
@@ -126,6 +142,7 @@ class KeptSiteTest {
     @MethodSource("io.usher.node.broker.KeptFiles#sinceLevel4")
     void theSettingsFileStillDescribesTheSite(KeptFiles kept) throws IOException {
         try (SampleBroker broker = new SampleBroker(kept.backup())) {
+            raise(broker);
             String before = run(broker, "export").out();
             assertThat(run(broker, "resource delete vault --yes").exit()).isZero();
             if (kept.level().covers(FeatureLevel.SITE_CONFIG)) {
@@ -153,21 +170,33 @@ class KeptSiteTest {
         return key.startsWith("sign-in.") || key.startsWith("windows-exporter.");
     }
 
-    /** Settings of level 2 must also fit a site of level 1. */
-    private static FeatureLevel levelOf(KeptFiles kept) {
-        return kept == KeptFiles.RELEASE_513E58F ? FeatureLevel.FIRST : kept.level();
-    }
-
-    private static StateImage newSite(FeatureLevel level) {
+    private static StateImage newSite() {
         Broker core = Broker.empty();
         core.apply(
                 new CommandContext(new LogPosition(1, 0), new LogTime(1), Optional.empty(), Optional.empty()),
-                new FoundSite(new SiteId("other"), "", SiteSettings.DEFAULTS, level));
+                new FoundSite(new SiteId("other"), "", SiteSettings.DEFAULTS, FeatureLevel.highest()));
         return core.image();
     }
 
+    /** As a broker does it, but at the time of the state. Returns the positions of the commands. */
+    private static List<String> raise(SampleBroker broker) {
+        List<String> positions = new ArrayList<>();
+        for (FeatureLevel level : List.of(FeatureLevel.FLOOR, FeatureLevel.highest())) {
+            if (!broker.view().featureLevel().covers(level)) {
+                broker.commit(new RaiseFeatureLevel(level));
+                positions.add(broker.view().applied().toString());
+            }
+        }
+        assertThat(broker.view().featureLevel()).isEqualTo(FeatureLevel.highest());
+        return positions;
+    }
+
     private static void saysWhatTheReleaseSaid(KeptFiles kept, StateImage image, String digestFile) throws IOException {
+        assertThat(PolicyReplay.digestOf(image))
+                .isEqualTo(Files.readString(kept.file(digestFile)).strip());
         try (SampleBroker broker = new SampleBroker(image)) {
+            List<String> raises = raise(broker);
+            JsonDifferences differences = new JsonDifferences();
             for (String question : questionsOf(kept)) {
                 Run run = run(broker, question + " -o json");
                 assertThat(run.exit()).as(question + run.err()).isZero();
@@ -175,18 +204,56 @@ class KeptSiteTest {
                         kept.json(question.replace(' ', '-') + ".json").getAsJsonObject();
                 // Of the answer, not of the site.
                 written.remove("header");
-                assertThat(asFarAs(written, JsonParser.parseString(run.out())))
-                        .as(question)
-                        .isEqualTo(written);
+                JsonObject present = JsonParser.parseString(run.out()).getAsJsonObject();
+                if (question.equals("audit list")) {
+                    removeEntries(present, raises);
+                }
+                differences.compare(question, written, present);
             }
+            assertThat(differences.found()).isEqualTo(explainedByTheRaise(kept, raises));
         }
-        assertThat(PolicyReplay.digestOf(image))
-                .isEqualTo(Files.readString(kept.file(digestFile)).strip());
+    }
+
+    private static void removeEntries(JsonObject audit, List<String> positions) {
+        audit.getAsJsonArray("entries")
+                .asList()
+                .removeIf(entry -> positions.contains(
+                        entry.getAsJsonObject().get("position").getAsString()));
+    }
+
+    private static Map<String, String> explainedByTheRaise(KeptFiles kept, List<String> raises) throws IOException {
+        Map<String, String> explained = new TreeMap<>();
+        String etag = raises.get(raises.size() - 1);
+        explained.put("site get/site/featureLevel", FeatureLevel.highest().toString());
+        explained.put("site get/site/etag", etag);
+        if (kept.level().covers(FeatureLevel.SECURITY)) {
+            JsonObject audit = kept.json("audit-list.json").getAsJsonObject();
+            explained.put(
+                    "audit list/totalSize",
+                    Integer.toString(audit.get("totalSize").getAsInt() + raises.size()));
+            explained.put("branding get/branding/etag", etag);
+            explained.put("security get/securitySettings/etag", etag);
+            explained.putAll(protectionsTurnedOn("security get", kept.json("security-get.json")));
+        }
+        if (kept == KeptFiles.RELEASE_E6B79FCB) {
+            // The operator dora signs in with a host account, and keeps her role.
+            explained.put("security get/securitySettings/hostAccountRoles", "true");
+        }
+        return explained;
+    }
+
+    private static Map<String, String> protectionsTurnedOn(String path, JsonElement written) {
+        JsonObject security = written.getAsJsonObject().getAsJsonObject("securitySettings");
+        return PROTECTIONS.stream()
+                .filter(name -> security != null
+                        && security.has(name)
+                        && !security.get(name).getAsBoolean())
+                .collect(Collectors.toMap(name -> path + "/securitySettings/" + name, name -> "true"));
     }
 
     private static List<String> questionsOf(KeptFiles kept) {
         List<String> questions = new ArrayList<>(QUESTIONS);
-        if (kept.level().covers(FeatureLevel.THIRD)) {
+        if (kept.level().value() >= 3) {
             questions.addAll(QUESTIONS_SINCE_LEVEL_3);
         }
         if (kept.level().covers(FeatureLevel.SECURITY)) {
@@ -196,30 +263,6 @@ class KeptSiteTest {
             questions.addAll(QUESTIONS_SINCE_LEVEL_5);
         }
         return questions;
-    }
-
-    /** Leaves out of an answer what a later version added to its objects. */
-    private static JsonElement asFarAs(JsonElement written, JsonElement present) {
-        if (written.isJsonObject() && present.isJsonObject()) {
-            JsonObject known = new JsonObject();
-            present.getAsJsonObject().entrySet().stream()
-                    .filter(field -> written.getAsJsonObject().has(field.getKey()))
-                    .forEach(field -> known.add(
-                            field.getKey(), asFarAs(written.getAsJsonObject().get(field.getKey()), field.getValue())));
-            return known;
-        }
-        if (written.isJsonArray() && present.isJsonArray()) {
-            JsonArray all = new JsonArray();
-            for (int i = 0; i < present.getAsJsonArray().size(); i++) {
-                JsonElement found = present.getAsJsonArray().get(i);
-                all.add(
-                        i < written.getAsJsonArray().size()
-                                ? asFarAs(written.getAsJsonArray().get(i), found)
-                                : found);
-            }
-            return all;
-        }
-        return present;
     }
 
     private static Run run(SampleBroker broker, String command) {

@@ -8,9 +8,12 @@ import io.usher.node.replication.codec.SnapshotReader;
 import io.usher.node.testing.SourceTree;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import java.util.Properties;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -20,7 +23,8 @@ public enum KeptFiles {
     RELEASE_513E58F("release-513e58f", 2),
     RELEASE_6E275B98("release-6e275b98", 3),
     RELEASE_6F825482("release-6f825482", 4),
-    RELEASE_F76A8454("release-f76a8454", 5);
+    RELEASE_F76A8454("release-f76a8454", 5),
+    RELEASE_E6B79FCB("release-e6b79fcb", 6);
 
     private final String folder;
     private final int level;
@@ -50,6 +54,13 @@ public enum KeptFiles {
         try (InputStream backup = Files.newInputStream(file("site.backup"))) {
             return SnapshotReader.readOfAnySite(backup).image();
         }
+    }
+
+    /** The seed of the personal desktop own-001; from level 6. */
+    public String seed() throws IOException {
+        Properties input = new Properties();
+        input.load(new StringReader(Files.readString(file("clone/script-input.txt"))));
+        return Objects.requireNonNull(input.getProperty("seed"));
     }
 
     /** One of the files. */
