@@ -168,7 +168,7 @@ public record AssignSession(
         return true;
     }
 
-    /** Also clears useKnownGroups, which a broker drops until the site's feature level supports it. */
+    /** Also clears useKnownGroups, since stored fingerprints were computed without it. */
     @Override
     public Command asked() {
         return client.address().isEmpty() && !useKnownGroups

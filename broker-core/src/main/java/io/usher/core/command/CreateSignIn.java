@@ -54,7 +54,7 @@ public record CreateSignIn(
         this(tokenSha256, claims, source, browserSha256, credential, linkSha256, account, false, "");
     }
 
-    /** A sign-in with no more than feature level 3 records. */
+    /** A sign-in of which only the claims are known. */
     public CreateSignIn(String tokenSha256, SignInClaims claims) {
         this(tokenSha256, claims, Optional.empty(), "", "", "", Optional.empty());
     }

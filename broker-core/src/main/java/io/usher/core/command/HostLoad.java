@@ -42,7 +42,7 @@ public record HostLoad(
         Load.requireLogins(logins);
     }
 
-    /** Without custom counters, and without fields that only later releases report. */
+    /** Only CPU and memory. */
     public HostLoad(
             HostId host,
             HostIncarnation incarnation,

@@ -74,7 +74,7 @@ final class BrokerDecider {
         return changed(broker, BrokerChange.REGISTERED);
     }
 
-    /** The previous release does not keep authorship, so a site that may have such brokers does not either. */
+    /** A log of the first level replays without authorship. */
     private Optional<Authorship> authorship() {
         return view.featureLevel().covers(FeatureLevel.AUTHORSHIP)
                 ? Optional.of(new Authorship(context.now(), identity()))

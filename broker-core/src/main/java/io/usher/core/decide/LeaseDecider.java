@@ -96,7 +96,7 @@ final class LeaseDecider {
     private boolean isFailedLogon(Session session) {
         // A session that an administrator logged off was not refused by the host, nor was a prelaunched one that its
         // user never opened.
-        return !view.featureLevel().covers(FeatureLevel.THIRD)
+        return !view.featureLevel().covers(FeatureLevel.HARMLESS_UNUSED_TICKETS)
                 && !session.isLoggingOff()
                 && !session.isPrelaunched()
                 && isOfPresentAgent(session);

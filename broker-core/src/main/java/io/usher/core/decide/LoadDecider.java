@@ -81,8 +81,8 @@ final class LoadDecider {
                 report.logins(),
                 Optional.empty());
         HostStatus status = host.status().withLoad(withOverload(host, load), settled(host));
-        // A session that has just ended may still show, until the next report. Sessions of the first release do not
-        // count.
+        // A session that has just ended may still show, until the next report. Reports in logs of the first release
+        // do not say what is starting, and never count.
         boolean isIdle = load.startingMilliseats().equals(OptionalInt.of(0))
                 && view.seats(host.id()).taken() == 0;
         return isIdle ? status.withIdle(Optional.of(load)) : status;
@@ -96,7 +96,7 @@ final class LoadDecider {
                 : load;
     }
 
-    /** The result of earlier reports. Reports of the first release do not include starting sessions. */
+    /** The result of earlier reports. Reports in logs of the first release do not include starting sessions. */
     private Optional<SettledLoad> settled(Host host) {
         if (host.status().load().startingMilliseats().isEmpty()) {
             return Optional.empty();

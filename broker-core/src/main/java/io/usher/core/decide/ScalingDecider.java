@@ -174,7 +174,7 @@ public final class ScalingDecider {
                 taken += use.taken();
             }
         }
-        long waiting = view.featureLevel().covers(FeatureLevel.POWER) ? waiting(pool) : 0;
+        long waiting = view.featureLevel().covers(FeatureLevel.QUEUE_IN_SCALING) ? waiting(pool) : 0;
         return new Workload(hosts, seats, taken + waiting, waiting);
     }
 

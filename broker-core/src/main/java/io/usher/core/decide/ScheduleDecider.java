@@ -177,7 +177,7 @@ final class ScheduleDecider {
         if (schedule.isUnderWay()) {
             return schedule.progress().upTo(command.step() + 1, false);
         }
-        boolean sparesClosed = view.featureLevel().covers(FeatureLevel.THIRD);
+        boolean sparesClosed = view.featureLevel().covers(FeatureLevel.CAUTIOUS_SCHEDULES);
         Optional<ScheduleBatch> batch =
                 new ScheduleBatches(view, context).first(schedule.settings(), command.occurrence());
         return new ScheduleProgress(command.occurrence(), 1, false, "", sparesClosed, batch);
@@ -190,7 +190,7 @@ final class ScheduleDecider {
     private boolean isFutile(Schedule schedule) {
         PoolId pool = schedule.settings().pool();
         return !schedule.isUnderWay()
-                && view.featureLevel().covers(FeatureLevel.THIRD)
+                && view.featureLevel().covers(FeatureLevel.CAUTIOUS_SCHEDULES)
                 && schedule.settings()
                         .closesMoreThanAllowed(
                                 view.pool(pool).orElseThrow().settings().minOpenHosts())

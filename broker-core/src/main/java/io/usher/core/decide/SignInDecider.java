@@ -96,7 +96,7 @@ final class SignInDecider {
         this.view = view;
         this.security = view.security();
         this.settings = view.securitySettings();
-        this.keepsStatus = view.featureLevel().covers(FeatureLevel.SECURITY);
+        this.keepsStatus = view.featureLevel().covers(FeatureLevel.SIGN_IN_STATUS);
         this.context = context;
     }
 

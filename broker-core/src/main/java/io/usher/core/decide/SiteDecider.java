@@ -160,7 +160,7 @@ final class SiteDecider {
     private Site raised(Site site, FeatureLevel level) {
         Site raised = site.with(level, context.position());
         boolean beginsToFold =
-                level.covers(FeatureLevel.THIRD) && !site.featureLevel().covers(FeatureLevel.THIRD);
+                level.covers(FeatureLevel.FOLDED_NAMES) && !site.featureLevel().covers(FeatureLevel.FOLDED_NAMES);
         return beginsToFold
                 ? raised.with(
                         site.displayName(), site.settings().with(KnownDomains.settingFor(view)), context.position())

@@ -9,8 +9,8 @@ import java.lang.annotation.Target;
 /**
  * Marks a component of a record in the replicated state or of a command that releases before this feature level do not
  * have. While it has its default value, that is empty, false, 0, the first level or a record of such, it is left out of
- * digests, fingerprints and the audit: brokers of both releases then compute the same ones. It must have its default at
- * lower levels; the commands that set another value require the level.
+ * digests, fingerprints and the audit: an older log then replays to the same ones. It must have its default at lower
+ * levels; above the floor, a command that sets another value says so in {@code needs()}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

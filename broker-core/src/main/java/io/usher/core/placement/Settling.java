@@ -27,7 +27,7 @@ public final class Settling {
     static long soon(Candidate host, HostCounter counter) {
         Load load = host.host().status().load();
         long inFlight = shares(host, counter, host.inFlight() * MILLISEATS);
-        // Brokers of the first release, which do not report starting sessions, go beyond one whole.
+        // Logs of the first release have no reports of starting sessions, and replay with scores beyond one whole.
         return load.startingMilliseats().isEmpty()
                 ? counter.measured(load) + inFlight
                 : Math.min(settled(host, counter) + inFlight, ScoreTerms.ONE);

@@ -73,7 +73,7 @@ public final class Ledger {
         }
         events.forEach(applier::apply);
         state.rankings.settle();
-        state.usage.settle(context.now(), state.featureLevel().covers(FeatureLevel.THIRD));
+        state.usage.settle(context.now(), state.featureLevel().covers(FeatureLevel.USAGE_HISTORY));
         state.ended.forgetOldest();
         state.actions.forgetOldest();
         state.advance(context.position(), context.now());

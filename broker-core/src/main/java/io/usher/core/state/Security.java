@@ -86,7 +86,7 @@ final class Security implements SecurityView {
     }
 
     void revoke(RevokedHolder holder, FeatureLevel level) {
-        roles = roles.revoking(holder, level.covers(FeatureLevel.SECURITY) ? Limits.REVOKED_HOLDERS / 2 : 0);
+        roles = roles.revoking(holder, level.covers(FeatureLevel.LASTING_REVOCATIONS) ? Limits.REVOKED_HOLDERS / 2 : 0);
     }
 
     void put(JoinToken token) {

@@ -7,6 +7,7 @@ import io.usher.core.model.pool.HourlyUse;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.UsageHistory;
 import io.usher.core.state.table.UsageTable;
+import io.usher.core.transcript.Stage;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,18 @@ class UsageHistoryTest {
 
     private final UsageTable table = new UsageTable();
     private final PoolId desks = new PoolId("desks");
+
+    @Test
+    void aLogReplaysWithoutUsageUpToLevelTwo() {
+        Stage stage = Stage.empty();
+        stage.tell("FoundSite id=main featureLevel=2");
+        stage.tell("CreatePool id=desks");
+        stage.tell("RegisterHost id=h1 pool=desks agentInstance=first endpoint=h1:3389");
+        assertThat(stage.image().usage()).isEmpty();
+
+        stage.tell("RaiseFeatureLevel level=3");
+        assertThat(stage.image().usage()).isNotEmpty();
+    }
 
     @Test
     void anHourWithoutChangesIsAsTheOneBeforeEnded() {

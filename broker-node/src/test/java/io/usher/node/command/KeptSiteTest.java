@@ -226,7 +226,7 @@ class KeptSiteTest {
         String etag = raises.get(raises.size() - 1);
         explained.put("site get/site/featureLevel", FeatureLevel.highest().toString());
         explained.put("site get/site/etag", etag);
-        if (kept.level().covers(FeatureLevel.SECURITY)) {
+        if (kept.level().covers(new FeatureLevel(4))) {
             JsonObject audit = kept.json("audit-list.json").getAsJsonObject();
             explained.put(
                     "audit list/totalSize",
@@ -256,10 +256,10 @@ class KeptSiteTest {
         if (kept.level().value() >= 3) {
             questions.addAll(QUESTIONS_SINCE_LEVEL_3);
         }
-        if (kept.level().covers(FeatureLevel.SECURITY)) {
+        if (kept.level().covers(new FeatureLevel(4))) {
             questions.addAll(QUESTIONS_SINCE_LEVEL_4);
         }
-        if (kept.level().covers(FeatureLevel.CREDENTIALS)) {
+        if (kept.level().covers(new FeatureLevel(5))) {
             questions.addAll(QUESTIONS_SINCE_LEVEL_5);
         }
         return questions;

@@ -45,7 +45,7 @@ public final class AssignmentDecider {
     Ruling assign(AssignSession asked) {
         AssignSession command = asked.useKnownGroups() && asked.groups().isEmpty() ? withKnownGroups(asked) : asked;
         Ruling ruling = decide(command);
-        return ruling.reply() instanceof Refusal refusal && view.featureLevel().covers(FeatureLevel.THIRD)
+        return ruling.reply() instanceof Refusal refusal && view.featureLevel().covers(FeatureLevel.RECORDED_REFUSALS)
                 ? new Ruling(refusal, List.of(new DecisionRecorded(explained(command, refusal, ruling.events()))))
                 : ruling;
     }

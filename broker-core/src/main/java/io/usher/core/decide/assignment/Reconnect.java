@@ -124,8 +124,9 @@ final class Reconnect {
         boolean isAhead = QueueAdmission.isAhead(view, command) && session.isPrelaunched();
         Grant latest = isAhead ? grants.held(host) : grants.of(host);
         // Before level 3 a new ticket made the earlier ones void.
-        Grant grant =
-                view.featureLevel().covers(FeatureLevel.THIRD) ? latest.after(session.grant(), context.now()) : latest;
+        Grant grant = view.featureLevel().covers(FeatureLevel.SEVERAL_TICKETS)
+                ? latest.after(session.grant(), context.now())
+                : latest;
         Session granted = withTicket(command, session, host, grant);
         Decision decision =
                 answer.unplaced(command, ruleOf(command, session, resource), Optional.of(host.id()), reached, access);

@@ -36,7 +36,7 @@ public final class Revocation {
         RevokedHolder holder = new RevokedHolder(command.name(), command.unit(), until);
         return view.roles().revoked().stream()
                 .filter(earlier -> earlier.isSame(holder) && earlier.until().isAfter(until))
-                .filter(earlier -> view.featureLevel().covers(FeatureLevel.SECURITY))
+                .filter(earlier -> view.featureLevel().covers(FeatureLevel.LASTING_REVOCATIONS))
                 .findFirst()
                 .orElse(holder);
     }

@@ -1,6 +1,6 @@
 package io.usher.core.model.health;
 
-/** What a host lacks for a user's logon. From feature level 6 on. */
+/** What a host lacks for a user's logon. */
 public enum LogonCause {
     NO_ACCOUNT,
     /** The account has no home folder, and a logon creates none. */

@@ -59,7 +59,7 @@ public record Load(
         requireLogins(logins);
     }
 
-    /** Without custom counters, and without fields that only later releases report. */
+    /** Only CPU and memory. */
     public Load(int cpuPermille, long memoryUsedBytes, long memoryTotalBytes, LogPosition reported) {
         this(
                 cpuPermille,

@@ -36,11 +36,6 @@ public record Holiday(String value) {
         }
     }
 
-    /** Whether it is one date with a year, which is all that feature level 4 knows. */
-    boolean isSingleDate() {
-        return value.length() == LENGTH;
-    }
-
     boolean isDaysBefore(int days, LogTime localTime) {
         int first = first(value);
         int last = last(value);

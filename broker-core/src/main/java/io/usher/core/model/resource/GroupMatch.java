@@ -21,7 +21,7 @@ public enum GroupMatch {
         if (level.covers(FeatureLevel.ALWAYS_STRICT)) {
             return KNOWN_DOMAINS;
         }
-        if (!level.covers(FeatureLevel.ACCOUNT_PROTECTION)) {
+        if (!level.covers(FeatureLevel.GROUP_DOMAINS)) {
             return EXACT;
         }
         return settings.groupsFollowDomains() ? LIKE_USERS : TO_RESTRICT;

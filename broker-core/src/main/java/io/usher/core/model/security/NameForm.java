@@ -21,7 +21,8 @@ import java.util.Locale;
  * the normalisation and folding of existing characters. So this class folds only those that the oldest JDK knows, and
  * leaves all others unchanged. No other class of the core may use the JDK for the case of a letter.
  *
- * @param toTheLetter whether names are the same only when they are equal: in sites below {@link FeatureLevel#THIRD}
+ * @param toTheLetter whether names are the same only when they are equal: in sites below
+ *     {@link FeatureLevel#FOLDED_NAMES}
  * @param domains which users with and without a domain are the same
  */
 public record NameForm(boolean toTheLetter, UserDomains domains) {
@@ -31,7 +32,7 @@ public record NameForm(boolean toTheLetter, UserDomains domains) {
 
     /** The rule of a site. */
     public static NameForm of(Site site) {
-        return site.featureLevel().covers(FeatureLevel.THIRD)
+        return site.featureLevel().covers(FeatureLevel.FOLDED_NAMES)
                 ? new NameForm(false, site.settings().userDomains())
                 : TO_THE_LETTER;
     }

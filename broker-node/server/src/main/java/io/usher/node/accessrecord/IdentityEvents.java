@@ -104,7 +104,7 @@ record IdentityEvents(BrokerView before, CommandContext context, Outcome outcome
 
     /** Below level 5 a sign-in was recorded at its first factor, and a replay must give the same events. */
     private boolean isWaiting(SignIn signIn) {
-        return before.featureLevel().covers(FeatureLevel.ACCOUNT_PROTECTION) && !before.isAuthenticated(signIn);
+        return before.featureLevel().covers(FeatureLevel.COMPLETED_SIGN_INS) && !before.isAuthenticated(signIn);
     }
 
     private boolean isCompleted(SignIn signIn) {

@@ -111,7 +111,7 @@ class SelfRegistrationTest {
         LocalReplicatedBroker restored = new LocalReplicatedBroker(new EventFeed(FeedLimits.DEFAULTS, Runnable::run));
         restored.elapse(Duration.ofMillis(System.currentTimeMillis()).plusDays(1));
         restored.apply(new FoundSite(new SiteId("test"), "Test", SiteSettings.DEFAULTS));
-        restored.apply(new RaiseFeatureLevel(FeatureLevel.SECURITY));
+        restored.apply(new RaiseFeatureLevel(FeatureLevel.highest()));
 
         new SelfRegistration(restored, () -> GROUP, () -> true, KNOWN).tick();
 
