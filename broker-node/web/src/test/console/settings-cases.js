@@ -93,7 +93,8 @@ export const FORMS = [
     ...switches, signInLifetime: "10h", signInIdleTimeout: "1h", accessRecordRetentionDays: "90",
     portalUrl: "https://desk.example/"
   }],
-  [editSecurity({ ...security, ...switches, signInIdleTimeout: 3600 }), { hostAccountRoles: false, signInIdleTimeout: "" }],
+  [editSecurity({ ...security, ...switches, signInIdleTimeout: 3600 }),
+    { hostAccountRoles: false, signInIdleTimeout: "" }],
   [editSecondFactor(security), {
     secondFactorRequired: true, enrollEndTime: "2027-03-01", secondFactorExemptNetworks: "10.0.0.0/8, 192.0.2.0/24",
     secondFactorClaims: "amr=mfa"

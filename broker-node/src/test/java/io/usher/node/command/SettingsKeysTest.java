@@ -84,7 +84,10 @@ class SettingsKeysTest {
 
     private static String table(SettingsKind kind, String command) {
         CommandLine options = command(command);
-        return "### " + kind.word() + "\n\nAs `usher " + command + "` has them.\n\n| key | meaning |\n| --- | --- |\n"
+        boolean isSiteWide = Set.of(SettingsKind.SITE, SettingsKind.SECURITY, SettingsKind.BRANDING)
+                .contains(kind);
+        String usage = isSiteWide ? "site config set " + kind.word() + ".KEY=VALUE" : command;
+        return "### " + kind.word() + "\n\nAs `usher " + usage + "` has them.\n\n| key | meaning |\n| --- | --- |\n"
                 + kind.keys().stream()
                         .map(key -> "| `" + key.name() + "` | " + meaning(key, options) + " |\n")
                         .collect(Collectors.joining());

@@ -11,7 +11,12 @@ import io.usher.node.config.Address;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.gateway.config.PublishedPort;
 import io.usher.node.gateway.process.GatewayProcess;
+import io.usher.node.pki.Authority;
+import io.usher.node.pki.Holder;
+import io.usher.node.pki.PemFiles;
+import io.usher.node.pki.Purpose;
 import io.usher.node.telemetry.LogThreshold;
+import io.usher.node.tls.ReloadedTls;
 import io.usher.proto.v1.AddHostRequest;
 import io.usher.proto.v1.CreatePoolRequest;
 import io.usher.proto.v1.CreateResourceRequest;
@@ -34,16 +39,20 @@ import io.usher.testing.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.ServerSSLOptions;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +69,7 @@ class AgentlessHostsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final byte[] CONFIRM = {3, 0, 0, 19, 14, (byte) 0xD0, 0, 0, 0, 0, 0, 2, 0, 8, 0, 1, 0, 0, 0};
+    private static final int TLS_AND_NLA = 3;
     private static final int SCREEN_BYTES = 20_000;
 
     @TempDir
@@ -75,8 +85,9 @@ class AgentlessHostsTest {
         ServerConfig site = LoneBroker.config(directory, LoneBroker.freePorts(), true);
         address = site.api().listen();
         broker = LoneBroker.startServing(site);
+        ServerSSLOptions tls = tlsOfMachine();
         machine = vertx.createNetServer()
-                .connectHandler(AgentlessHostsTest::serve)
+                .connectHandler(client -> serve(client, tls))
                 .listen(0, "127.0.0.1")
                 .await();
         PoolServiceGrpc.newBlockingStub(broker.api())
@@ -97,9 +108,29 @@ class AgentlessHostsTest {
                         .build());
     }
 
-    private static void serve(NetSocket client) {
-        client.handler(first -> client.handler(logon -> client.write(Buffer.buffer(new byte[SCREEN_BYTES])))
-                .write(Buffer.buffer(CONFIRM)));
+    private ServerSSLOptions tlsOfMachine() throws Exception {
+        Path files = Files.createDirectory(directory.resolve("machine"));
+        Duration day = Duration.ofDays(1);
+        Holder holder = new Holder("win7", List.of(), List.of("win7"));
+        PemFiles.write(
+                files,
+                "rdp",
+                Authority.create("test", Instant.now(), day).issue(holder, Purpose.SERVER, Instant.now(), day));
+        return new ServerSSLOptions()
+                .setKeyCertOptions(
+                        KeyCertOptions.wrap(ReloadedTls.key(files.resolve("rdp.crt"), files.resolve("rdp.key"))));
+    }
+
+    /** Only the gateway's check of the host's identity gets real TLS. The client below offers other protocols. */
+    private static void serve(NetSocket client, ServerSSLOptions tls) {
+        client.handler(first -> {
+            if (first.getIntLE(first.length() - 4) == TLS_AND_NLA) {
+                client.upgradeToSsl(tls, Buffer.buffer(CONFIRM));
+            } else {
+                client.handler(logon -> client.write(Buffer.buffer(new byte[SCREEN_BYTES])))
+                        .write(Buffer.buffer(CONFIRM));
+            }
+        });
     }
 
     @AfterEach
@@ -265,7 +296,7 @@ class AgentlessHostsTest {
         Socket client = new Socket(
                 InetAddress.getLoopbackAddress(), gateway.addresses().get(0).getPort());
         String text = HexFormat.of().formatHex("Cookie: mstshash=alice\r\n".getBytes(StandardCharsets.US_ASCII));
-        String rest = text + "0100080003000000";
+        String rest = text + "010008000b000000";
         int length = 11 + rest.length() / 2;
         client.getOutputStream()
                 .write(HexFormat.of().parseHex(String.format("0300%04x%02xe00000000000%s", length, length - 5, rest)));
