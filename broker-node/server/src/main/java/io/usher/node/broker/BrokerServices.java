@@ -140,32 +140,37 @@ final class BrokerServices {
         RotationWiring rotation = new RotationWiring(calls, parts, threads);
         serveBrokers(calls, cluster, primary, new LocalAgents(calls, notices), rotation);
         var door = new AuthorizationWiring(settings, parts.replication(), threads, open).begin(calls, rotation);
-        List<BindableService> own = primary.forClients()
-                .and(
-                        new SessionGrpc(calls, tickets, watches),
-                        new QueueGrpc(calls, waiting),
-                        open.add(new WhatIfGrpc(calls)),
-                        HistoryWiring.serve(calls, parts.replication(), threads),
-                        replay(calls),
-                        ReportWiring.serve(calls, parts, threads, open),
-                        open.add(backups.forClients(calls)),
-                        cluster,
-                        new SignInGrpc(calls, door),
-                        enrollment(calls),
-                        sharedAddress(calls),
-                        gatewayConfig(calls, primary, allAgents(calls, notices)),
-                        rotation.forClients(),
-                        SiteKeyKeeper.serve(calls, factorKeys, door.staff(), parts, threads),
-                        logons(calls, notices, door),
-                        new HostHealthGrpc(calls, allAgents(calls, notices)),
-                        new ShadowGrpc(calls, allAgents(calls, notices)),
-                        new ApplicationGrpc(calls, allAgents(calls, notices)),
-                        agents);
+        List<BindableService> own = besides(
+                primary.forClients(),
+                new SessionGrpc(calls, tickets, watches),
+                new QueueGrpc(calls, waiting),
+                open.add(new WhatIfGrpc(calls)),
+                HistoryWiring.serve(calls, parts.replication(), threads),
+                replay(calls),
+                ReportWiring.serve(calls, parts, threads, open),
+                open.add(backups.forClients(calls)),
+                cluster,
+                new SignInGrpc(calls, door),
+                enrollment(calls),
+                sharedAddress(calls),
+                gatewayConfig(calls, primary, allAgents(calls, notices)),
+                rotation.forClients(),
+                SiteKeyKeeper.serve(calls, factorKeys, door.staff(), parts, threads),
+                logons(calls, notices, door),
+                new HostHealthGrpc(calls, allAgents(calls, notices)),
+                new ShadowGrpc(calls, allAgents(calls, notices)),
+                new ApplicationGrpc(calls, allAgents(calls, notices)),
+                agents);
         var all = AllServices.of(calls, watches, SiteConfigWiring.service(calls, parts, threads, configHooks), own);
         SiteServices services = new SiteServices(site(), new Health(), door, Optional.of(gate), all);
         ApiServer server = listen(services, agents, watches, waiting);
         tick(watches, waiting, gate, services.health());
         monitor(services, server, calls, cluster, replica);
+    }
+
+    private static List<BindableService> besides(PrimaryServices.Services primary, BindableService... more) {
+        return Stream.concat(Stream.of(primary.brokers(), primary.site(), primary.attempts()), Stream.of(more))
+                .toList();
     }
 
     private ServiceGate gate(AgentGrpc agents, WatchStreams watches, AssignmentWatches waiting) {
@@ -275,18 +280,18 @@ final class BrokerServices {
             throws IOException {
         MembershipService members = new MembershipService(
                 site(), parts.replication(), parts.channels(), primary.joiningBrokers(), parts.belonging()::met);
-        List<BindableService> services = primary.forPeers()
-                .and(
-                        cluster,
-                        primary.gatewayTests(),
-                        members,
-                        backups.forPeers(calls),
-                        succession.probes(),
-                        new AccessRecordService(parts.record()),
-                        new QuestionService(agents),
-                        rotation.forPeers(),
-                        new SiteKeyService(factorKeys, threads.disk()),
-                        new AuthorityService(tlsDirectory(), threads.disk()));
+        List<BindableService> services = besides(
+                primary.forPeers(),
+                cluster,
+                primary.gatewayTests(),
+                members,
+                backups.forPeers(calls),
+                succession.probes(),
+                new AccessRecordService(parts.record()),
+                new QuestionService(agents),
+                rotation.forPeers(),
+                new SiteKeyService(factorKeys, threads.disk()),
+                new AuthorityService(tlsDirectory(), threads.disk()));
         open.add(PeerServer.start(
                 settings.replication().group(), parts.replication().endpoint(), parts.duties(), services));
     }

@@ -1,6 +1,5 @@
 package io.usher.node.broker;
 
-import io.grpc.BindableService;
 import io.usher.node.api.SiteGrpc;
 import io.usher.node.api.access.StaffAccounts;
 import io.usher.node.api.call.Calls;
@@ -22,7 +21,6 @@ import io.usher.node.primary.JoiningBrokers;
 import io.usher.node.replication.GroupControl;
 import io.usher.node.telemetry.BuildVersion;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Builds the services that only the primary can serve. A secondary forwards their calls. */
 final class PrimaryServices {
@@ -41,12 +39,7 @@ final class PrimaryServices {
     private final AutomaticUpgrade upgrade;
     private final GatewayTestRelay gatewayTests;
 
-    record Services(BrokerGrpc brokers, SiteGrpc site, SignInAttemptGrpc attempts) {
-        List<BindableService> and(BindableService... more) {
-            return Stream.concat(Stream.of(brokers, site, attempts), Stream.of(more))
-                    .toList();
-        }
-    }
+    record Services(BrokerGrpc brokers, SiteGrpc site, SignInAttemptGrpc attempts) {}
 
     PrimaryServices(
             Calls calls,
