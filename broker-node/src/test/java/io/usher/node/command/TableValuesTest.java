@@ -18,6 +18,7 @@ import io.usher.proto.v1.LogonControl;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.SeatCost;
 import io.usher.proto.v1.Session;
+import io.usher.proto.v1.SiteCondition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -130,13 +131,14 @@ class TableValuesTest {
                                 .setCommitIndex(88)
                                 .setAppliedIndex(87)
                                 .setVersion("1.0.0")
-                                .setBuildCommit("0a1b2c3d")
-                                .addWarnings("its storage is not synchronous"))
+                                .setBuildCommit("0a1b2c3d"))
                         .addBrokers(BrokerStatus.newBuilder()
                                 .setBroker("b2")
                                 .setApiAddress("127.0.0.1:7410")
                                 .setLastContact(Durations.fromMillis(4200))
                                 .setError("connection refused"))
+                        .addConditions(SiteCondition.newBuilder().setMessage("b1: its storage is not synchronous"))
+                        .addConditions(SiteCondition.newBuilder().setMessage("b2: connection refused"))
                         .build());
 
         Run run = Run.against(broker, "cluster", "status");
@@ -150,28 +152,5 @@ class TableValuesTest {
         assertThat(run.err())
                 .contains("warning: b1: its storage is not synchronous")
                 .contains("warning: b2: connection refused");
-    }
-
-    @Test
-    void namesAllBrokersThatWarnOfTheSameInOneLine() {
-        String authority = "the certificate of an authority ends in 9 days";
-        broker.answer(
-                "GetClusterStatus",
-                GetClusterStatusResponse.newBuilder()
-                        .setHasQuorum(true)
-                        .addWarnings("broker b2 is disabled")
-                        .addBrokers(BrokerStatus.newBuilder().setBroker("b1").addWarnings(authority))
-                        .addBrokers(BrokerStatus.newBuilder()
-                                .setBroker("b2")
-                                .addWarnings("it would not start again")
-                                .addWarnings(authority))
-                        .addBrokers(BrokerStatus.newBuilder().setBroker("b3").addWarnings(authority))
-                        .build());
-
-        assertThat(Run.against(broker, "cluster", "status").err()).isEqualTo("""
-                warning: broker b2 is disabled
-                warning: b1, b2, b3: the certificate of an authority ends in 9 days
-                warning: b2: it would not start again
-                """);
     }
 }

@@ -104,7 +104,8 @@ public final class HostTable {
         String problem = host.getSessionHelperProblem();
         return Optional.of(
                 problem.isEmpty()
-                        ? "No session helper. Published applications on an xrdp host need it: run 'usher host setup' there."
+                        ? "No session helper. Published applications on an xrdp host need it: run"
+                                + " 'usher host setup' there."
                         : "No session helper: " + Cell.of(problem).text());
     }
 
