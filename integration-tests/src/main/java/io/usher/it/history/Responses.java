@@ -5,6 +5,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.usher.proto.v1.Assignment;
+import io.usher.proto.v1.ConnectResponse.RedeemResult;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.QueueEntry;
@@ -67,6 +68,10 @@ final class Responses {
         if (body instanceof Assignment assignment) {
             // The broker that answers signs the ticket, which is identified by its fence.
             return assignment.toBuilder().clearTicket().build();
+        }
+        if (body instanceof RedeemResult result) {
+            // The owner check is read after the command, from rules that may have changed since.
+            return result.toBuilder().clearCheckOwner().clearOwnerPrefix().build();
         }
         if (body instanceof QueueEntry entry) {
             // The other fields are read after the command, when further commands may have been applied.

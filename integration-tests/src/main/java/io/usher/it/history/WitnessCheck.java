@@ -156,7 +156,7 @@ public final class WitnessCheck {
     }
 
     private static Message bodyOf(Message answer) {
-        return Responses.header(answer).isPresent() ? Responses.body(answer) : answer;
+        return Responses.header(answer).isPresent() ? Responses.body(answer) : Responses.comparable(answer);
     }
 
     /**
