@@ -10,7 +10,7 @@ public enum AttemptFailure {
     EXPIRED,
     /** The command may or may not be carried out. */
     OUTCOME_UNKNOWN,
-    /** The primary is of an older version and cannot read the command. Nothing was submitted. */
+    /** The primary runs the previous release and cannot read the command. Nothing was submitted. */
     UNREADABLE;
 
     /** Whether the command may have entered the log. */
