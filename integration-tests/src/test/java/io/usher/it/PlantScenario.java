@@ -58,7 +58,8 @@ final class PlantScenario {
             case UNCHECKED_FENCE -> arriveWithAnOldTicket(run, administrator);
             case STALE_READS -> readFromWhoeverWasCutOff(started, run, administrator);
             case MISSING_FSYNC, FORGOTTEN_VOTE -> throw new IllegalArgumentException(plant + " needs a campaign");
-            case NEXT_FEATURE_LEVEL, NEXT_FOLDERS -> throw new IllegalArgumentException(plant + " is no bug");
+            case OLD_SITE, OLD_BROKER, NEXT_FEATURE_LEVEL, NEXT_FOLDERS ->
+                throw new IllegalArgumentException(plant + " is no bug");
         }
         return run.finish();
     }

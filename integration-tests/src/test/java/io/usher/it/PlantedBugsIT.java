@@ -33,7 +33,7 @@ class PlantedBugsIT {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"MISSING_FSYNC", "FORGOTTEN_VOTE", "NEXT_FEATURE_LEVEL", "NEXT_FOLDERS"})
+            names = {"MISSING_FSYNC", "FORGOTTEN_VOTE", "OLD_SITE", "OLD_BROKER", "NEXT_FEATURE_LEVEL", "NEXT_FOLDERS"})
     void findsThePlantedBug(Plant plant) throws IOException {
         PlantScenario scenario = PlantScenario.of(plant);
 

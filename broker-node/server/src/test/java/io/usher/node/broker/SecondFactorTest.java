@@ -23,6 +23,7 @@ import io.usher.proto.v1.GetCallerRequest;
 import io.usher.proto.v1.GetSecondFactorOptionsRequest;
 import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.GrantRoleRequest;
+import io.usher.proto.v1.RedeemSignInLinkRequest;
 import io.usher.proto.v1.ResetSecondFactorsRequest;
 import io.usher.proto.v1.Role;
 import io.usher.proto.v1.RoleServiceGrpc;
@@ -126,11 +127,17 @@ class SecondFactorTest {
 
     @Test
     void anAdministratorsCertificateAndItsConsoleLinkCount() {
-        String token = SignInToken.create();
+        String link = SignInToken.create();
         SignInServiceGrpc.newBlockingStub(broker.administrator())
                 .createSignIn(CreateSignInRequest.newBuilder()
-                        .setToken(token)
+                        .setToken(link)
                         .setSignIn(SignIn.newBuilder().setMethod(SignIn.Method.METHOD_CALLER))
+                        .build());
+        String token = SignInToken.create();
+        SignInServiceGrpc.newBlockingStub(portal)
+                .redeemSignInLink(RedeemSignInLinkRequest.newBuilder()
+                        .setLinkToken(link)
+                        .setToken(token)
                         .build());
 
         assertThat(whoIs(token).getRolesList()).contains(Role.ROLE_ADMIN);

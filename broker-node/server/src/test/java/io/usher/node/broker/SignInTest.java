@@ -30,6 +30,7 @@ import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.JoinToken.Purpose;
 import io.usher.proto.v1.ListAuditEntriesRequest;
 import io.usher.proto.v1.PoolServiceGrpc;
+import io.usher.proto.v1.RedeemSignInLinkRequest;
 import io.usher.proto.v1.RenewCertificateRequest;
 import io.usher.proto.v1.RevokeCertificatesRequest;
 import io.usher.proto.v1.RevokeRoleRequest;
@@ -209,6 +210,7 @@ class SignInTest {
         grant("cn:hugo", Role.ROLE_AUDITOR);
         TlsDirectory hugo = broker.certified("hugo", SiteAuthority.USERS);
         String token = signInAsCaller(broker.connect(hugo.path()));
+        assertThat(whoIs(as(token)).getIdentity()).isEqualTo("cn:hugo");
 
         RevocationList list = RevocationList.of(broker.own().path(), "ca");
         list.add(PemFiles.readCertificates(hugo.clientCertificate()), Instant.now());
@@ -246,9 +248,15 @@ class SignInTest {
         return token;
     }
 
-    private static String signInAsCaller(Channel caller) {
+    private String signInAsCaller(Channel caller) {
+        String link = SignInToken.create();
+        create(caller, link, person("alice", "admins").setMethod(Method.METHOD_CALLER));
         String token = SignInToken.create();
-        create(caller, token, person("alice", "admins").setMethod(Method.METHOD_CALLER));
+        SignInServiceGrpc.newBlockingStub(portal)
+                .redeemSignInLink(RedeemSignInLinkRequest.newBuilder()
+                        .setLinkToken(link)
+                        .setToken(token)
+                        .build());
         return token;
     }
 
