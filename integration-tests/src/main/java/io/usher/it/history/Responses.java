@@ -81,16 +81,7 @@ final class Responses {
                     .build();
         }
         if (body instanceof Pool pool) {
-            return pool.toBuilder()
-                    .clearHostCount()
-                    .clearSessionCount()
-                    .clearSeatCount()
-                    .clearOpenHostCount()
-                    .clearLostHostCount()
-                    .clearUnhealthyHostCount()
-                    .clearFreeSeatCount()
-                    .clearWaitingCount()
-                    .build();
+            return withoutCounts(pool);
         }
         if (body instanceof Host host) {
             return host.toBuilder()
@@ -106,5 +97,18 @@ final class Responses {
             return schedule.toBuilder().clearNextStartTimes().clearWarnings().build();
         }
         return body;
+    }
+
+    private static Pool withoutCounts(Pool pool) {
+        return pool.toBuilder()
+                .clearHostCount()
+                .clearSessionCount()
+                .clearSeatCount()
+                .clearOpenHostCount()
+                .clearLostHostCount()
+                .clearUnhealthyHostCount()
+                .clearFreeSeatCount()
+                .clearWaitingCount()
+                .build();
     }
 }

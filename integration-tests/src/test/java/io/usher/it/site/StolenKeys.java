@@ -3,9 +3,11 @@ package io.usher.it.site;
 import com.google.protobuf.ByteString;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
+import io.grpc.stub.MetadataUtils;
 import io.usher.node.pki.CertificateRequest;
 import io.usher.node.pki.Holder;
 import io.usher.node.pki.OwnKeys;
@@ -32,6 +34,8 @@ import java.util.function.Supplier;
  */
 final class StolenKeys implements AutoCloseable {
 
+    private static final String TARGET_ID = "m2";
+
     private final TlsDirectory broker;
     private final TlsDirectory forged;
     private final String target;
@@ -41,6 +45,7 @@ final class StolenKeys implements AutoCloseable {
     /**
      * @param broker has the keys; its files also say whom to trust, so that only the other side can refuse
      * @param administrator whose name is forged
+     * @param target the address of broker m2
      */
     StolenKeys(TlsDirectory broker, TlsDirectory administrator, String target, Path folder)
             throws IOException, GeneralSecurityException {
@@ -96,8 +101,11 @@ final class StolenKeys implements AutoCloseable {
 
     /** Asks for the CA's present keys, as a new broker does. */
     Code asBroker() {
-        return outcome(() ->
-                AuthorityServiceGrpc.newBlockingStub(peer).getAuthority(GetAuthorityRequest.getDefaultInstance()));
+        Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of("usher-recipient", Metadata.ASCII_STRING_MARSHALLER), TARGET_ID);
+        return outcome(() -> AuthorityServiceGrpc.newBlockingStub(peer)
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                .getAuthority(GetAuthorityRequest.getDefaultInstance()));
     }
 
     Code renew() throws IOException {

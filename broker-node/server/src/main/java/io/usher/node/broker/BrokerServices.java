@@ -121,7 +121,8 @@ final class BrokerServices {
         serve(
                 calls,
                 new Tickets(parts.key(), threads.signing()),
-                new WatchStreams(calls, parts.feed(), threads.wakeups()));
+                new WatchStreams(calls, parts.feed(), threads.wakeups()),
+                open.add(new AgentNotices(calls, parts.feed())));
     }
 
     /** As {@link Succession#resign}. */
@@ -129,8 +130,7 @@ final class BrokerServices {
         succession.resign();
     }
 
-    private void serve(Calls calls, Tickets tickets, WatchStreams watches) throws IOException {
-        AgentNotices notices = open.add(new AgentNotices(calls, parts.feed()));
+    private void serve(Calls calls, Tickets tickets, WatchStreams watches, AgentNotices notices) throws IOException {
         AgentGrpc agents = agents(calls, notices);
         PrimaryServices primary = primaryServices(calls, watches);
         ServingReplica replica = replica(calls, primary);
@@ -140,8 +140,11 @@ final class BrokerServices {
         RotationWiring rotation = new RotationWiring(calls, parts, threads);
         serveBrokers(calls, cluster, primary, new LocalAgents(calls, notices), rotation);
         var door = new AuthorizationWiring(settings, parts.replication(), threads, open).begin(calls, rotation);
-        List<BindableService> own = besides(
-                primary.forClients(),
+        PrimaryServices.Services forwarded = primary.forClients();
+        List<BindableService> own = List.of(
+                forwarded.brokers(),
+                forwarded.site(),
+                forwarded.attempts(),
                 new SessionGrpc(calls, tickets, watches),
                 new QueueGrpc(calls, waiting),
                 open.add(new WhatIfGrpc(calls)),
@@ -166,11 +169,6 @@ final class BrokerServices {
         ApiServer server = listen(services, agents, watches, waiting);
         tick(watches, waiting, gate, services.health());
         monitor(services, server, calls, cluster, replica);
-    }
-
-    private static List<BindableService> besides(PrimaryServices.Services primary, BindableService... more) {
-        return Stream.concat(Stream.of(primary.brokers(), primary.site(), primary.attempts()), Stream.of(more))
-                .toList();
     }
 
     private ServiceGate gate(AgentGrpc agents, WatchStreams watches, AssignmentWatches waiting) {
@@ -280,8 +278,11 @@ final class BrokerServices {
             throws IOException {
         MembershipService members = new MembershipService(
                 site(), parts.replication(), parts.channels(), primary.joiningBrokers(), parts.belonging()::met);
-        List<BindableService> services = besides(
-                primary.forPeers(),
+        PrimaryServices.Services local = primary.forPeers();
+        List<BindableService> services = List.of(
+                local.brokers(),
+                local.site(),
+                local.attempts(),
                 cluster,
                 primary.gatewayTests(),
                 members,
