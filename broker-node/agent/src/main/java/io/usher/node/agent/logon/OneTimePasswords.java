@@ -69,7 +69,7 @@ public final class OneTimePasswords {
     /**
      * Returns the password for a launch; empty if the session host would not check it.
      *
-     * @param launch gets the same password until that expires
+     * @param launch gets the same password until that expires; if empty, the password is always a new one
      */
     synchronized Optional<String> create(String account, String launch) throws IOException {
         if (!isChecked()) {
@@ -83,7 +83,7 @@ public final class OneTimePasswords {
                 .filter(earlier -> earlier.account().equals(account))
                 .toList();
         for (Issued earlier : own) {
-            if (earlier.launchHash().equals(hash(launch))) {
+            if (!launch.isEmpty() && earlier.launchHash().equals(hash(launch))) {
                 return Optional.of(earlier.password());
             }
         }
