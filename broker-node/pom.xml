@@ -182,6 +182,43 @@
       </plugin>
       <!-- After the installation is laid out: the same phase, and so the order here. -->
       <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A signed jar is verified at every start and stays out of the class archive: 0.2 s for each command. -->
+            <id>unsigned-jars</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <macrodef name="unsign">
+                  <attribute name="artifact"/>
+                  <sequential>
+                    <local name="copy"/>
+                    <property name="copy"
+                              value="${project.build.directory}/usher/lib/@{artifact}-${bouncycastle.version}.jar"/>
+                    <delete file="${copy}" quiet="true"/>
+                    <jar destfile="${copy}" modificationtime="2025-01-01T00:00:00">
+                      <zipfileset src="${org.bouncycastle:@{artifact}:jar}" excludes="META-INF/*.SF,META-INF/*.RSA"/>
+                      <manifest>
+                        <attribute name="Created-By" value="Usher"/>
+                        <attribute name="Multi-Release" value="true"/>
+                      </manifest>
+                    </jar>
+                    <touch file="${copy}" datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX"/>
+                  </sequential>
+                </macrodef>
+                <unsign artifact="bcpkix-jdk18on"/>
+                <unsign artifact="bcprov-jdk18on"/>
+                <unsign artifact="bcutil-jdk18on"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
