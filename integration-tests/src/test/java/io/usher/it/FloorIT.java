@@ -70,6 +70,13 @@ class FloorIT {
         ServerProcess b1 = cluster.broker("b1");
         ServerProcess b3 = cluster.broker("b3");
         succeeds(cluster, b1, "pool", "create", "office");
+        Waiting.until(
+                "the log to name all brokers",
+                TIMEOUT,
+                () -> cluster.brokers().stream()
+                        .allMatch(broker -> cluster.run(b1, "broker", "get", broker.id(), "-o", "json")
+                                .output()
+                                .contains("1.0.0")));
         cluster.brokers().forEach(ServerProcess::kill);
         cluster.brokers().forEach(broker -> broker.switchTo(Installation.ofThisBuild()));
         b3.switchTo(PreviousRelease.installation(), Plant.OLD_BROKER.jvmOption());
@@ -86,6 +93,9 @@ class FloorIT {
         succeeds(cluster, b1, "backup", "save", backup.toString());
         assertThat(backup).isNotEmptyFile();
 
+        succeeds(cluster, b1, "broker", "promote", "b2");
+        // A broker that the log names as the primary can only be removed once its successor is recorded.
+        succeeds(cluster, b1, "broker", "promote", "b3");
         b3.kill();
         succeeds(cluster, b1, "broker", "remove", "b3", "--yes");
         cluster.forget(b3);

@@ -68,6 +68,13 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
     private record TermTasks(
             PrimaryTerm term, HostMonitor hosts, LoadReporter loads, PowerReconciler power, List<Future<?>> timers) {}
 
+    /**
+     * A term whose tasks begin when the site has reached the floor. Until then no host can be heard.
+     *
+     * @param lead records the leadership meanwhile: without that, the previous primary could not be removed
+     */
+    private record Postponed(PrimaryTerm term, Future<?> lead) {}
+
     private final ReplicatedBroker broker;
     private final BrokerId self;
     private final SiteId site;
@@ -79,8 +86,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
     private final CloneSeeds seeds;
     private volatile Optional<TermTasks> tasks = Optional.empty();
 
-    /** A term whose tasks begin when the site has reached the floor. Until then no host can be heard. */
-    private volatile Optional<PrimaryTerm> postponed = Optional.empty();
+    private volatile Optional<Postponed> postponed = Optional.empty();
 
     /**
      * No tasks yet.
@@ -113,7 +119,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
     public synchronized void started(PrimaryTerm term) {
         end();
         if (broker.isBelowFloor()) {
-            postponed = Optional.of(term);
+            postponed = Optional.of(new Postponed(term, recordLead(term)));
         } else {
             begin(term);
         }
@@ -127,7 +133,6 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
         LeaseExpirer leases = new LeaseExpirer(term, broker, clock, hosts::awaitsHosts);
         QueueKeeper queue = new QueueKeeper(term, broker, clock);
         ScheduleRunner schedules = new ScheduleRunner(term, broker);
-        LeadRecorder lead = new LeadRecorder(term, broker, self, clock);
         Reviewer scaling = new Reviewer(
                 term, broker, (view, now) -> DueScaling.isDue(view, now) ? List.of(new ReviewScaling()) : List.of());
         Reviewer notifications = new Reviewer(term, broker, DueNotifications::of);
@@ -136,7 +141,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
         PowerReconciler power = new PowerReconciler(term, broker, clock, drivers, seeds);
         SiteFounder founder = new SiteFounder(term, broker, site);
         List<Future<?>> timers = List.of(
-                repeat("leadership", lead::tick, LEAD_TICK),
+                recordLead(term),
                 repeat("the site", founder::tick, LOAD_TICK),
                 repeat("hosts", hosts::tick, HostMonitor.TICK),
                 repeat("loads", loads::tick, LOAD_TICK),
@@ -152,9 +157,17 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
         LOG.info("tasks of the primary start, term={}", term.number());
     }
 
+    private Future<?> recordLead(PrimaryTerm term) {
+        return repeat("leadership", new LeadRecorder(term, broker, self, clock)::tick, LEAD_TICK);
+    }
+
     @Override
     public synchronized void ended(PrimaryTerm term) {
-        postponed = postponed.filter(waiting -> waiting.number() != term.number());
+        if (postponed
+                .filter(waiting -> waiting.term().number() == term.number())
+                .isPresent()) {
+            end();
+        }
         if (tasks.filter(present -> present.term().number() == term.number()).isPresent()) {
             end();
             LOG.info("tasks of the primary stop, term={}", term.number());
@@ -168,13 +181,13 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
      */
     public void look(boolean isLed) {
         outages.saw(isLed && !broker.isBelowFloor());
-        if (postponed.isPresent()) {
+        if (postponed.isPresent() && !broker.isBelowFloor()) {
             resume();
         }
     }
 
     private synchronized void resume() {
-        postponed.ifPresent(this::started);
+        postponed.map(Postponed::term).ifPresent(this::started);
     }
 
     @Override
@@ -215,6 +228,7 @@ public final class PrimaryDuties implements PrimaryListener, HostPings {
             present.power().end();
         });
         tasks = Optional.empty();
+        postponed.ifPresent(waiting -> waiting.lead().cancel(false));
         postponed = Optional.empty();
     }
 
