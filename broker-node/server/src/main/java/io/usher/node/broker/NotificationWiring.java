@@ -94,7 +94,7 @@ final class NotificationWiring {
         ExternalReceivers outside = new ExternalReceivers(receiver, threads.notices());
         NotificationSender sender = new NotificationSender(
                 new FloorGuard(replication, replication.control().self()),
-                replication::leading,
+                () -> replication.leading() && !replication.isBelowFloor(),
                 messages,
                 outside,
                 System::nanoTime);
