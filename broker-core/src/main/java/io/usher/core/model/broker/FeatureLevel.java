@@ -74,7 +74,7 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Strict security and its further protections hold, whatever the stored settings say. */
     public static final FeatureLevel ALWAYS_STRICT = new FeatureLevel(7);
 
-    /** A session that was replaced while its host was lost returns with the host. */
+    /** A session that still runs is ended only on request, even if it was replaced while its host was lost. */
     public static final FeatureLevel RETURNING_SESSIONS = new FeatureLevel(7);
 
     /** A machine that may hold someone's files is not deleted, reset or handed on without an administrator. */
@@ -82,6 +82,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
 
     /** Agents report where home folders are, and pools may declare them disposable. */
     public static final FeatureLevel HOME_FOLDERS = new FeatureLevel(7);
+
+    /** Deleting a running schedule opens the hosts that it has closed. */
+    public static final FeatureLevel CANCELLED_SCHEDULES = new FeatureLevel(7);
 
     /** Level 6 is released and frozen: a new command, field or decision needs level 7. */
     private static final int HIGHEST = 7;
