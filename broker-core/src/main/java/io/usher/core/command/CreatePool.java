@@ -1,5 +1,6 @@
 package io.usher.core.command;
 
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
@@ -10,5 +11,10 @@ public record CreatePool(PoolId id, String description, PoolSettings settings) i
     /** Refuses values that would otherwise fail only when the command is executed. */
     public CreatePool {
         Pool.requireDescription(description);
+    }
+
+    @Override
+    public FeatureLevel needs() {
+        return settings.needs();
     }
 }

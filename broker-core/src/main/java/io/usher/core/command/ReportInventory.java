@@ -2,6 +2,7 @@ package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.HealthReport;
 import io.usher.core.model.host.ActionReport;
 import io.usher.core.model.host.HostId;
@@ -94,5 +95,10 @@ public record ReportInventory(
     @Override
     public boolean isIdempotent() {
         return true;
+    }
+
+    @Override
+    public FeatureLevel needs() {
+        return health.map(HealthReport::needs).orElse(FeatureLevel.FIRST);
     }
 }

@@ -1,6 +1,7 @@
 package io.usher.core.command;
 
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
@@ -17,5 +18,10 @@ public record UpdatePool(PoolId id, Optional<LogPosition> expected, String descr
     /** Refuses values that would otherwise fail only when the command is executed. */
     public UpdatePool {
         Pool.requireDescription(description);
+    }
+
+    @Override
+    public FeatureLevel needs() {
+        return settings.needs();
     }
 }

@@ -26,6 +26,8 @@ final class NaiveHealth {
             HealthCause.RDP_SERVER_DOWN,
             HealthCause.SESSION_MANAGER_DOWN,
             HealthCause.NOT_SET_UP,
+            HealthCause.NOT_MOUNTED,
+            HealthCause.LOCAL_HOMES,
             HealthCause.UNTRUSTED_IDENTITY);
 
     private NaiveHealth() {}

@@ -14,6 +14,7 @@ import io.usher.core.model.health.FailedLogon;
 import io.usher.core.model.health.HealthProblem;
 import io.usher.core.model.health.HealthReport;
 import io.usher.core.model.health.HealthState;
+import io.usher.core.model.health.HostFindings;
 import io.usher.core.model.health.HostHealth;
 import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.health.LogonResult;
@@ -52,7 +53,8 @@ public final class HealthDecider {
         List<HealthProblem> problems = report.map(HealthReport::problems).orElse(List.of()).stream()
                 .filter(problem -> !problem.cause().isEjection())
                 .toList();
-        HostHealth health = host.health().checked(problems, taken(host), context.now());
+        HostHealth health =
+                checked(host, problems, report.map(HealthReport::findings).orElse(HostFindings.NONE));
         for (LogonResult result : report.map(HealthReport::logons).orElse(List.of())) {
             Optional<Session> session =
                     view.session(result.session()).filter(found -> found.host().equals(host.id()));
@@ -63,6 +65,18 @@ public final class HealthDecider {
             }
         }
         return change(host, health);
+    }
+
+    /** Home folders are local while their mount is missing, and then the mount is what needs repair. */
+    private HostHealth checked(Host host, List<HealthProblem> problems, HostFindings reported) {
+        boolean hasUsers = taken(host) > view.seats(host.id()).pending();
+        HostFindings findings = HomeFolders.after(host, reported, problems, hasUsers);
+        List<HealthProblem> all = new ArrayList<>(problems);
+        if (problems.stream().noneMatch(problem -> problem.cause().isConclusive())) {
+            HomeFolders.ofTrial(view.pool(host.pool()).orElseThrow(), host, findings)
+                    .ifPresent(all::add);
+        }
+        return host.health().with(findings).checked(all, taken(host), context.now());
     }
 
     /** Ends the ejection or the recovery of a host, or forgets its failed logons. */
@@ -151,8 +165,9 @@ public final class HealthDecider {
         if (after.equals(before)) {
             return Optional.empty();
         }
-        boolean isSameState =
-                after.state() == before.state() && after.problems().equals(before.problems());
+        boolean isSameState = after.state() == before.state()
+                && after.problems().equals(before.problems())
+                && after.findings().equals(before.findings());
         return Optional.of(new HostChanged(
                 host.with(after), isSameState ? HostChange.LOGON_HISTORY_CHANGED : HostChange.HEALTH_CHANGED));
     }

@@ -1,5 +1,6 @@
 package io.usher.core.model.health;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogTime;
 import java.time.Duration;
 import java.util.List;
@@ -20,11 +21,12 @@ public record HostHealth(
         Optional<LogTime> until,
         List<HealthProblem> problems,
         int seatLimit,
-        LogonHistory logons) {
+        LogonHistory logons,
+        @AddedLater(level = 7) HostFindings findings) {
 
     /** Of a host about which nothing has been reported. */
-    public static final HostHealth INITIAL =
-            new HostHealth(HealthState.HEALTHY, LogTime.ZERO, Optional.empty(), List.of(), 0, LogonHistory.NONE);
+    public static final HostHealth INITIAL = new HostHealth(
+            HealthState.HEALTHY, LogTime.ZERO, Optional.empty(), List.of(), 0, LogonHistory.NONE, HostFindings.NONE);
 
     /** One user may have a broken profile, or fail on purpose. */
     private static final int EJECTING_USERS = 3;
@@ -68,7 +70,7 @@ public record HostHealth(
     public HostHealth checked(List<HealthProblem> failing, int taken, LogTime now) {
         if (!failing.isEmpty()) {
             LogTime began = state == HealthState.UNHEALTHY ? since : now;
-            return new HostHealth(HealthState.UNHEALTHY, began, Optional.empty(), failing, 0, logons);
+            return new HostHealth(HealthState.UNHEALTHY, began, Optional.empty(), failing, 0, logons, findings);
         }
         return state == HealthState.UNHEALTHY && !isEjected()
                 ? with(logons.withoutFailures()).recovering(taken, now)
@@ -104,10 +106,14 @@ public record HostHealth(
     public HostHealth succeeded(String user, int taken, LogTime now) {
         LogonHistory after = logons.succeeded(user);
         if (state == HealthState.RECOVERING) {
-            return new HostHealth(state, since, until, problems, seatLimit + 2, after);
+            return new HostHealth(state, since, until, problems, seatLimit + 2, after, findings);
         }
         boolean isDisproved = problems.stream().anyMatch(problem -> problem.cause() == HealthCause.LOGONS_FAILING);
         return isDisproved ? with(after).recovering(taken, now) : with(after);
+    }
+
+    public HostHealth with(HostFindings newFindings) {
+        return new HostHealth(state, since, until, problems, seatLimit, logons, newFindings);
     }
 
     public HostHealth took(Duration logon) {
@@ -132,21 +138,27 @@ public record HostHealth(
     private HostHealth ejected(HealthProblem problem, LogTime now) {
         Duration period = FIRST_EJECTION.multipliedBy(1L << Math.min(logons.ejections(), MAX_DOUBLINGS));
         return new HostHealth(
-                HealthState.UNHEALTHY, now, Optional.of(now.plus(period)), List.of(problem), 0, logons.ejected());
+                HealthState.UNHEALTHY,
+                now,
+                Optional.of(now.plus(period)),
+                List.of(problem),
+                0,
+                logons.ejected(),
+                findings);
     }
 
     private HostHealth recovering(int taken, LogTime now) {
         return new HostHealth(
-                HealthState.RECOVERING, now, Optional.of(now.plus(RECOVERY)), List.of(), taken + 1, logons);
+                HealthState.RECOVERING, now, Optional.of(now.plus(RECOVERY)), List.of(), taken + 1, logons, findings);
     }
 
     private HostHealth healthy(LogTime began, LogTime now) {
         Optional<LogTime> forgotten =
                 logons.failures().isEmpty() ? Optional.empty() : Optional.of(now.plus(FAILURE_MEMORY));
-        return new HostHealth(HealthState.HEALTHY, began, forgotten, List.of(), 0, logons);
+        return new HostHealth(HealthState.HEALTHY, began, forgotten, List.of(), 0, logons, findings);
     }
 
     private HostHealth with(LogonHistory newLogons) {
-        return new HostHealth(state, since, until, problems, seatLimit, newLogons);
+        return new HostHealth(state, since, until, problems, seatLimit, newLogons, findings);
     }
 }

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param dedication whether each user or device has a host of its own
  * @param routes public routes to its hosts, in order of preference; empty for the hosts' own endpoints
  * @param power how its machines are started and stopped; empty for the defaults
+ * @param disposableHomes whether the files that users leave on its machines may be deleted with them
  */
 public record PoolSettings(
         BalancingMethod method,
@@ -35,7 +36,8 @@ public record PoolSettings(
         AutoscalePolicy autoscale,
         DedicationPolicy dedication,
         List<Route> routes,
-        @AddedLater(level = 4) Optional<PowerPolicy> power) {
+        @AddedLater(level = 4) Optional<PowerPolicy> power,
+        @AddedLater(level = 7) boolean disposableHomes) {
 
     /** Longest life of a ticket: long enough for a slow client, short enough that a stolen one is worth little. */
     public static final Duration MAX_TICKET_LIFETIME = Duration.ofSeconds(60);
@@ -89,7 +91,8 @@ public record PoolSettings(
                 autoscale,
                 dedication,
                 routes,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** Settings of a pool whose hosts may all be closed, and have no public routes. */
@@ -137,7 +140,17 @@ public record PoolSettings(
 
     public PoolSettings withMethod(BalancingMethod other) {
         return new PoolSettings(
-                other, counters, sessions, hosts, ticketLifetime, minOpenHosts, autoscale, dedication, routes, power);
+                other,
+                counters,
+                sessions,
+                hosts,
+                ticketLifetime,
+                minOpenHosts,
+                autoscale,
+                dedication,
+                routes,
+                power,
+                disposableHomes);
     }
 
     public PoolSettings with(PowerPolicy policy) {
@@ -151,7 +164,19 @@ public record PoolSettings(
                 autoscale,
                 dedication,
                 routes,
-                Optional.of(policy));
+                Optional.of(policy),
+                disposableHomes);
+    }
+
+    /** Whether users have to be told that their files are deleted. Personal desktops keep them. */
+    public boolean deletesFiles() {
+        return disposableHomes
+                && !(dedication.isOn() && powerPolicy().template().isPresent());
+    }
+
+    /** The feature level from which a log may hold these settings. */
+    public FeatureLevel needs() {
+        return disposableHomes ? FeatureLevel.HOME_FOLDERS : FeatureLevel.FIRST;
     }
 
     public PowerPolicy powerPolicy() {

@@ -84,7 +84,12 @@ record LogonRoutes(SiteClient brokers, Catalog catalog, LogonReports reports) {
             case CAUSE_UNTRUSTED_IDENTITY -> "host_certificate";
             case CAUSE_DISK -> "host_disk";
             case CAUSE_UNREACHABLE -> "host_unreachable";
-            case CAUSE_PROGRAM, CAUSE_NOT_SET_UP, CAUSE_LOGONS_FAILING, UNRECOGNIZED -> "host_unhealthy";
+            case CAUSE_PROGRAM,
+                    CAUSE_NOT_SET_UP,
+                    CAUSE_NOT_MOUNTED,
+                    CAUSE_LOCAL_HOMES,
+                    CAUSE_LOGONS_FAILING,
+                    UNRECOGNIZED -> "host_unhealthy";
         };
     }
 

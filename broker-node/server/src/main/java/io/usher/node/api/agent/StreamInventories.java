@@ -50,7 +50,10 @@ final class StreamInventories {
         ReportInventory inventory =
                 HelperMessages.hasReports(message) ? HelperMessages.withReports(plain, message) : plain;
         return take(
-                call, message.hasHealth() ? inventory.with(HealthMapping.toReport(message.getHealth())) : inventory);
+                call,
+                message.hasHealth()
+                        ? inventory.with(HealthMapping.toReport(message.getHealth(), call.siteLevel()))
+                        : inventory);
     }
 
     private CompletionStage<Reply> take(Call call, ReportInventory inventory) {

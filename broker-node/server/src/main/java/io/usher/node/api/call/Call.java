@@ -4,6 +4,7 @@ import io.usher.core.command.Command;
 import io.usher.core.command.Refusal;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.Origin;
 import io.usher.core.state.BrokerView;
@@ -126,6 +127,11 @@ public final class Call {
     /** Returns which names mean the same user or group, as far as this broker knows. */
     public NameForm names() {
         return broker.names();
+    }
+
+    /** Returns the feature level that the site has at least. */
+    public FeatureLevel siteLevel() {
+        return broker.siteLevel().orElse(FeatureLevel.FLOOR);
     }
 
     /** Returns the caller for the audit log; empty for commands of the broker itself. */

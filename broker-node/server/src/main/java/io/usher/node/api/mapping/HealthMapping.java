@@ -4,10 +4,13 @@ import com.google.protobuf.util.Durations;
 import io.usher.core.command.ReportLogon;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.health.HealthProblem;
 import io.usher.core.model.health.HealthReport;
 import io.usher.core.model.health.HealthState;
+import io.usher.core.model.health.HomeLocation;
+import io.usher.core.model.health.HostFindings;
 import io.usher.core.model.health.HostHealth;
 import io.usher.core.model.health.LogonCause;
 import io.usher.core.model.health.LogonOutcome;
@@ -32,6 +35,8 @@ public final class HealthMapping {
             EnumMapping.of(HealthCause.class, Cause.class, "CAUSE_");
     private static final EnumMapping<LogonOutcome, io.usher.proto.v1.LogonOutcome> OUTCOMES =
             EnumMapping.of(LogonOutcome.class, io.usher.proto.v1.LogonOutcome.class, "LOGON_OUTCOME_");
+    private static final EnumMapping<HomeLocation, io.usher.proto.v1.HomeLocation> HOMES =
+            EnumMapping.of(HomeLocation.class, io.usher.proto.v1.HomeLocation.class, "HOME_LOCATION_");
 
     private HealthMapping() {}
 
@@ -50,22 +55,42 @@ public final class HealthMapping {
                 session.get(), fence.get(), outcome.get(), detail(request.getDetail()), duration.get()));
     }
 
-    /** Skips the causes and outcomes of a later release: refusing the inventory would lose the host. */
-    public static HealthReport toReport(io.usher.proto.v1.HealthReport report) {
+    /**
+     * Skips the causes and outcomes of a later release, and what the site's level does not allow: refusing the
+     * inventory would lose the host.
+     */
+    public static HealthReport toReport(io.usher.proto.v1.HealthReport report, FeatureLevel level) {
+        boolean knowsHomes = level.covers(FeatureLevel.HOME_FOLDERS);
         return new FieldChecks()
                 .required(
                         "inventory.health",
                         () -> new HealthReport(
                                 report.getProblemsList().stream()
-                                        .filter(problem -> problem.getCause() != Cause.UNRECOGNIZED)
-                                        .map(problem -> new HealthProblem(
-                                                CAUSES.toCore(problem.getCause()), detail(problem.getDetail())))
+                                        .flatMap(problem -> toProblem(problem, knowsHomes).stream())
                                         .toList(),
                                 report.getLogonsList().stream()
                                         .filter(logon ->
                                                 logon.getOutcome() != io.usher.proto.v1.LogonOutcome.UNRECOGNIZED)
                                         .map(HealthMapping::toResult)
-                                        .toList()));
+                                        .toList(),
+                                knowsHomes ? toFindings(report) : HostFindings.NONE));
+    }
+
+    private static Optional<HealthProblem> toProblem(io.usher.proto.v1.HealthProblem problem, boolean knowsHomes) {
+        boolean isExact = knowsHomes && problem.getExactCause() == Cause.CAUSE_NOT_MOUNTED;
+        return Optional.of(isExact ? problem.getExactCause() : problem.getCause())
+                .filter(cause -> cause != Cause.UNRECOGNIZED)
+                .map(CAUSES::toCore)
+                .map(cause -> cause.isAboutHomes() && !knowsHomes ? HealthCause.NOT_SET_UP : cause)
+                .map(cause -> new HealthProblem(cause, detail(problem.getDetail())));
+    }
+
+    private static HostFindings toFindings(io.usher.proto.v1.HealthReport report) {
+        Optional<HomeLocation> homes = switch (report.getHomes()) {
+            case HOME_LOCATION_LOCAL, HOME_LOCATION_REMOTE -> Optional.of(HOMES.toCore(report.getHomes()));
+            case HOME_LOCATION_UNSPECIFIED, HOME_LOCATION_STRANDED, UNRECOGNIZED -> Optional.empty();
+        };
+        return new HostFindings(homes, report.getRestartNeeded());
     }
 
     private static LogonResult toResult(io.usher.proto.v1.HealthReport.Logon logon) {
@@ -89,7 +114,8 @@ public final class HealthMapping {
         health.problems().stream().map(HealthMapping::toProto).forEach(message::addProblems);
         health.until().filter(until -> health.isEjected()).map(Times::of).ifPresent(message::setRetryTime);
         health.logons().typicalDuration().map(Times::of).ifPresent(message::setLogonDuration);
-        return message.build();
+        health.findings().homes().map(HOMES::toProto).ifPresent(message::setHomes);
+        return message.setRestartNeeded(health.findings().restartNeeded()).build();
     }
 
     public static io.usher.proto.v1.HealthProblem toProto(HealthProblem problem) {
@@ -118,6 +144,11 @@ public final class HealthMapping {
             case CAUSE_LOGONS_FAILING -> "see /var/log/xrdp-sesman.log and the users' ~/.xsession-errors on the host";
             case CAUSE_UNTRUSTED_IDENTITY -> "if the change is genuine, accept it with 'usher host trust'";
             case CAUSE_NOT_SET_UP -> "run 'usher host setup' on the host";
+            case CAUSE_NOT_MOUNTED ->
+                "mount it; 'systemctl --failed' and 'journalctl -b' on the host say why it failed";
+            case CAUSE_LOCAL_HOMES ->
+                "mount them from a file server in the template, or declare them disposable with"
+                        + " 'usher pool update POOL --disposable-homes true'";
             case CAUSE_UNSPECIFIED, UNRECOGNIZED -> "see the log of its agent";
         };
     }

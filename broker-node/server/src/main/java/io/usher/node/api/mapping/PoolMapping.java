@@ -97,7 +97,8 @@ public final class PoolMapping {
                 autoscale.get(),
                 dedication.get(),
                 routes.get(),
-                Optional.of(power.get()));
+                Optional.of(power.get()),
+                pool.getDisposableHomes());
     }
 
     private static Supplier<SessionPolicy> sessions(FieldChecks checks, io.usher.proto.v1.Pool pool) {
@@ -163,6 +164,7 @@ public final class PoolMapping {
                         LimitMapping.toProto(settings.sessions().userLimit().overUserSessionLimit()))
                 .setSessionSharing(settings.sessions().sessionSharing())
                 .setPrelaunchHold(Times.of(settings.sessions().prelaunchHold()))
+                .setDisposableHomes(settings.disposableHomes())
                 .setMinOpenHosts(settings.minOpenHosts())
                 .setHostWeight(settings.hosts().weight().orElse(0))
                 .setMaxSessionsPerHost(settings.hosts().maxSessions().orElse(0))

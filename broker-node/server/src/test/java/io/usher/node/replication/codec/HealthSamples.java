@@ -9,6 +9,8 @@ import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.health.HealthProblem;
 import io.usher.core.model.health.HealthReport;
 import io.usher.core.model.health.HealthState;
+import io.usher.core.model.health.HomeLocation;
+import io.usher.core.model.health.HostFindings;
 import io.usher.core.model.health.HostHealth;
 import io.usher.core.model.health.LogonCause;
 import io.usher.core.model.health.LogonHistory;
@@ -29,6 +31,7 @@ final class HealthSamples {
 
     private static final LogPosition ASSIGNED = new LogPosition(9, 1);
     private static final HealthProblem FULL = new HealthProblem(HealthCause.DISK, "/home is full");
+    private static final HostFindings FINDINGS = new HostFindings(Optional.of(HomeLocation.LOCAL), true);
 
     static final HostHealth HEALTH = new HostHealth(
             HealthState.UNHEALTHY,
@@ -40,11 +43,13 @@ final class HealthSamples {
                     List.of(new FailedLogon("anna", new Fence(ASSIGNED), LogonOutcome.NO_DESKTOP)),
                     List.of("anna"),
                     2,
-                    List.of(Duration.ofMillis(1_234), Duration.ZERO)));
+                    List.of(Duration.ofMillis(1_234), Duration.ZERO)),
+            FINDINGS);
 
     static final HealthReport REPORT = new HealthReport(
             List.of(FULL),
-            List.of(new LogonResult(new SessionId(ASSIGNED), LogonOutcome.DENIED, Optional.of(LogonCause.NO_HOME))));
+            List.of(new LogonResult(new SessionId(ASSIGNED), LogonOutcome.DENIED, Optional.of(LogonCause.NO_HOME))),
+            FINDINGS);
 
     static final ReportLogon LOGON = new ReportLogon(
             new SessionId(ASSIGNED),

@@ -38,7 +38,9 @@ export const WORDS = {
     "CAUSE_UNREACHABLE": "unreachable",
     "CAUSE_LOGONS_FAILING": "logons fail",
     "CAUSE_UNTRUSTED_IDENTITY": "identity changed",
-    "CAUSE_NOT_SET_UP": "not set up"
+    "CAUSE_NOT_SET_UP": "not set up",
+    "CAUSE_NOT_MOUNTED": "folder not mounted",
+    "CAUSE_LOCAL_HOMES": "local home folders"
   },
   "Power.Cause": {
     "CAUSE_UNSPECIFIED": "",
