@@ -17,6 +17,7 @@ CONSTANTS
   LeaseDuration,  \* a host may act this long after it SENT a ping that was confirmed
   LostAfter,      \* the primary declares a host lost after this much silence
   TicketLife,     \* a ticket may be redeemed this long
+  Strict,         \* whether a host ends its sessions when its lease ends; by default it does not
   MaxLog,         \* bound of the search: assignments in one history
   MaxPings,       \* bound of the search: pings and replies of one host under way
   Broken          \* name of the rule that is off, or "nothing"
@@ -36,6 +37,7 @@ SteadyLogTime         == Broken # "SteadyLogTime"
 GrantKeepsSession     == Broken # "GrantKeepsSession"
 SeatsInFlight         == Broken # "SeatsInFlight"
 NoLeaseByRegistration == Broken # "NoLeaseByRegistration"
+KeepSessions          == Broken # "KeepSessions"
 \* Rules of the hosts.
 RefuseOutsideLease    == Broken # "RefuseOutsideLease"
 EndOutsideLease       == Broken # "EndOutsideLease"
@@ -51,6 +53,7 @@ VARIABLES
   \* The brokers: replicated, apart from quiet, which the primary measures.
   log,      \* position of the latest assignment; the next one is its fence
   session,  \* per user: what the brokers believe
+  behind,   \* per host: further sessions that are their users' own: lost, returned or adopted
   up,       \* per host: FALSE when declared lost
   quiet,    \* per host: how long the primary has heard nothing from it
   \* The hosts.
@@ -64,7 +67,7 @@ VARIABLES
   \* For checking only.
   fell      \* TRUE once a host has taken a fence below one it had taken
 
-brokers == <<log, session, up, quiet>>
+brokers == <<log, session, behind, up, quiet>>
 hosts   == <<lease, running, high, used>>
 vars    == <<brokers, hosts, pings, tickets, fell>>
 
@@ -78,6 +81,7 @@ Symmetry  == Permutations(Users) \cup Permutations(Hosts)
 Init ==
   /\ log = 0
   /\ session = [u \in Users |-> None]
+  /\ behind = [h \in Hosts |-> {}]
   /\ up = [h \in Hosts |-> TRUE]
   /\ quiet = [h \in Hosts |-> 0]
   /\ lease = [h \in Hosts |-> LeaseDuration]
@@ -98,6 +102,7 @@ GrantTime == TicketLife + (IF PendingWait THEN LostAfter ELSE 0)
 
 \* A pending session holds a seat like any other. Off: only those that have arrived count.
 Seats(h) == Cardinality({u \in Users : session[u].host = h /\ (SeatsInFlight \/ session[u].state = "active")})
+              + Cardinality(behind[h])
 
 \* A ticket is known by its fence. current turns FALSE when the host registers again; it
 \* stands for the incarnation. uses is for checking. An answer that was lost is given again as
@@ -111,20 +116,31 @@ Issue(u, h, id) ==
 
 AssignNew(u, h) ==
   /\ session[u] = None /\ up[h] /\ Seats(h) < Capacity
+  /\ \A x \in Hosts : up[x] => \A s \in behind[x] : s.user # u
   /\ session' = [session EXCEPT ![u] =
        [state |-> "pending", id |-> log + 1, host |-> h, fence |-> log + 1, left |-> GrantTime]]
   /\ Issue(u, h, log + 1)
+  /\ UNCHANGED behind
+
+\* A session that was lost is assigned again once its host is back.
+Continue(h, s) ==
+  /\ session[s.user] = None /\ up[h]
+  /\ session' = [session EXCEPT ![s.user] =
+       [state |-> "active", id |-> s.id, host |-> h, fence |-> log + 1, left |-> GrantTime]]
+  /\ behind' = [behind EXCEPT ![h] = @ \ {s}]
+  /\ Issue(s.user, h, s.id)
 
 \* The user's existing session wins: same session, same host, new fence and ticket.
 AssignAgain(u) ==
   /\ session[u] # None
   /\ session' = [session EXCEPT ![u].fence = log + 1, ![u].left = GrantTime]
   /\ Issue(u, session[u].host, session[u].id)
+  /\ UNCHANGED behind
 
 EndPending(u) ==
   /\ session[u].state = "pending" /\ session[u].left = 0
   /\ session' = [session EXCEPT ![u] = None]
-  /\ UNCHANGED <<log, up, quiet, hosts, pings, tickets, fell>>
+  /\ UNCHANGED <<log, behind, up, quiet, hosts, pings, tickets, fell>>
 
 \* Deadlines are in log time, and log time goes no faster than the primary's own clock
 \* measures. Off: it follows a wall clock, so that a step of that clock, or a new primary
@@ -132,25 +148,29 @@ EndPending(u) ==
 LogTimeJumps ==
   /\ ~SteadyLogTime
   /\ session' = [u \in Users |-> [session[u] EXCEPT !.left = 0]]
-  /\ UNCHANGED <<log, up, quiet, hosts, pings, tickets, fell>>
+  /\ UNCHANGED <<log, behind, up, quiet, hosts, pings, tickets, fell>>
 
 ----------------------------------------------------------------------------
 (* Brokers: hosts.                                                         *)
 
-\* RULE 1, wait: only a silence of LostAfter makes a host lost, and only then do its sessions
-\* give way. Off: they give way as soon as the host is suspected, which may be at any time.
+\* The sessions of h that are the latest of their users.
+Latest(h) == {[user |-> u, id |-> session[u].id] : u \in {v \in Users : session[v].host = h}}
+
+\* RULE 1, wait: only a silence of LostAfter makes a host lost, and only then may its users get
+\* other sessions. Off: they may as soon as the host is suspected, which may be at any time.
 DeclareLost(h) ==
   /\ up[h] /\ (WaitOutLease => quiet[h] = LostAfter)
   /\ up' = [up EXCEPT ![h] = FALSE]
   /\ quiet' = [quiet EXCEPT ![h] = 0]
   /\ session' = [u \in Users |-> IF session[u].host = h THEN None ELSE session[u]]
+  /\ behind' = [behind EXCEPT ![h] = IF KeepSessions THEN @ \cup Latest(h) ELSE @]
   /\ pings' = [pings EXCEPT ![h] = IF LostHostRegisters THEN <<>> ELSE @]
   /\ UNCHANGED <<log, hosts, tickets, fell>>
 
 \* A new primary has heard nothing yet and grants everyone the full time.
 NewPrimary ==
   /\ quiet' = [h \in Hosts |-> IF FullGrace \/ ~up[h] THEN 0 ELSE LostAfter]
-  /\ UNCHANGED <<log, session, up, hosts, pings, tickets, fell>>
+  /\ UNCHANGED <<log, session, behind, up, hosts, pings, tickets, fell>>
 
 \* What the brokers believe of the sessions of h after its inventory. A session that is
 \* not shown is over, unless a ticket for it may still be redeemed: then it is pending.
@@ -165,6 +185,7 @@ After(h, inventory) == [u \in Users |->
 
 \* The primary hears a ping, takes its inventory, makes sure that it still leads, and
 \* confirms. An inventory that a later one has overtaken is dropped. A lost host is not heard.
+\* RULE 3, keep: whatever else the host shows is its user's own. Off: the brokers disown it.
 HearPing(h, i) ==
   /\ i \in DOMAIN pings[h] /\ ~pings[h][i].confirmed
   /\ up[h] \/ ~LostHostRegisters
@@ -172,6 +193,8 @@ HearPing(h, i) ==
      IN pings' = [pings EXCEPT ![h] = SelectSeq(SubSeq(@, 1, i - 1), Kept)
                     \o <<[@[i] EXCEPT !.confirmed = TRUE]>> \o SubSeq(@, i + 1, Len(@))]
   /\ session' = After(h, pings[h][i].inventory)
+  /\ behind' = [behind EXCEPT ![h] = IF KeepSessions /\ ReportBeforeRenewal
+       THEN {[user |-> e.user, id |-> e.id] : e \in pings[h][i].inventory} \ Latest(h) ELSE @]
   /\ up' = [up EXCEPT ![h] = TRUE]
   /\ quiet' = [quiet EXCEPT ![h] = 0]
   /\ UNCHANGED <<log, hosts, tickets, fell>>
@@ -194,7 +217,7 @@ Register(h) ==
   /\ used' = [used EXCEPT ![h] = {}]
   /\ pings' = [pings EXCEPT ![h] = <<>>]
   /\ lease' = [lease EXCEPT ![h] = IF NoLeaseByRegistration THEN @ ELSE LeaseDuration]
-  /\ UNCHANGED <<log, session, running, fell>>
+  /\ UNCHANGED <<log, session, behind, running, fell>>
 
 ----------------------------------------------------------------------------
 (* Hosts. One that is cut off is one whose pings are never heard; one that  *)
@@ -253,7 +276,7 @@ Tick(asleep) ==
       named == {t.id : t \in alive}
       known == {t.fence : t \in alive}
       \* Policy "end outside lease": the host ends its sessions when its lease ends.
-      ends  == {h \in Hosts \ asleep : lease[h] = 1 /\ EndOutsideLease}
+      ends  == {h \in Hosts \ asleep : lease[h] = 1 /\ Strict /\ EndOutsideLease}
   IN /\ lease' = [h \in Hosts |-> IF h \in asleep THEN lease[h] ELSE Less(lease[h])]
      /\ running' = [h \in Hosts |-> IF h \in ends THEN {} ELSE running[h]]
      /\ high' = [h \in Hosts |-> [i \in Ids |-> IF i \in named THEN high[h][i] ELSE 0]]
@@ -262,7 +285,7 @@ Tick(asleep) ==
      /\ tickets' = alive
      /\ quiet' = [h \in Hosts |-> IF up[h] THEN Min(quiet[h] + 1, LostAfter) ELSE 0]
      /\ session' = [u \in Users |-> [session[u] EXCEPT !.left = Less(@)]]
-     /\ UNCHANGED <<log, up, fell>>
+     /\ UNCHANGED <<log, behind, up, fell>>
 
 Next ==
   \/ \E u \in Users : AssignAgain(u) \/ EndPending(u) \/ \E h \in Hosts : AssignNew(u, h)
@@ -270,6 +293,7 @@ Next ==
        \/ DeclareLost(h) \/ Register(h) \/ SendPing(h)
        \/ \E i \in 1..MaxPings : HearPing(h, i) \/ DeposedConfirms(h, i) \/ HearConfirmation(h, i)
        \/ \E t \in tickets : Redeem(h, t)
+       \/ \E s \in behind[h] : Continue(h, s)
        \/ \E s \in running[h] : LogOff(h, s)
   \/ NewPrimary \/ LogTimeJumps
   \/ \E asleep \in IF BootClock THEN {{}} ELSE SUBSET Hosts : Tick(asleep)
@@ -279,12 +303,12 @@ Spec == Init /\ [][Next]_vars
 ----------------------------------------------------------------------------
 (* What must hold in every state.                                           *)
 
-OneSessionPerUser == \A u \in Users :
+OneSessionPerUser == Strict => \A u \in Users :
   Cardinality({<<h, s>> \in Hosts \X UNION {running[x] : x \in Hosts} : s \in running[h] /\ s.user = u}) <= 1
-WithinCapacity == \A h \in Hosts :
+WithinCapacity == Strict => \A h \in Hosts :
   Cardinality({u \in Users : session[u].host = h}) <= Capacity /\ Cardinality(running[h]) <= Capacity
 TicketUsedOnce == \A t \in tickets : t.uses <= 1
 FenceNeverFalls == ~fell
-\* The brokers count every session that runs, at its place. The first two follow from it.
-NoStranger == \A h \in Hosts : \A s \in running[h] : session[s.user].id = s.id /\ session[s.user].host = h
+\* Every session that runs on a host with a lease is its user's own, so that she can return to it.
+NoStranger == \A h \in Hosts : lease[h] > 0 => running[h] \subseteq Latest(h) \cup behind[h]
 =============================================================================

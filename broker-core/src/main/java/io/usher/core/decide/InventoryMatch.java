@@ -1,8 +1,10 @@
 package io.usher.core.decide;
 
 import io.usher.core.command.ReportInventory;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.InventoryEntry;
 import io.usher.core.model.security.NameForm;
+import io.usher.core.model.session.EndReason;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
 import io.usher.core.model.session.SessionState;
@@ -21,6 +23,9 @@ import java.util.TreeSet;
 /**
  * Finds the session for each entry of an inventory. In this order: the session that the agent names; the one that had
  * the same key and user; one of the same user that the host has given no key yet. A session is matched once.
+ *
+ * <p>A match with an ended session makes the host end it. So a session that was only believed to be over is not
+ * matched, and what runs is adopted.
  */
 final class InventoryMatch {
 
@@ -48,13 +53,15 @@ final class InventoryMatch {
     private final SortedSet<SessionId> matched = new TreeSet<>();
 
     private final NameForm names;
+    private final FeatureLevel level;
 
-    private InventoryMatch(NameForm names) {
-        this.names = names;
+    private InventoryMatch(BrokerView view) {
+        this.names = view.names();
+        this.level = view.featureLevel();
     }
 
     static InventoryMatch of(BrokerView view, ReportInventory inventory) {
-        InventoryMatch match = new InventoryMatch(view.names());
+        InventoryMatch match = new InventoryMatch(view);
         view.sessionsOn(inventory.host()).forEach(session -> match.unmatched.put(session.id(), session));
         view.endedSessionsOn(inventory.host()).forEach(session -> match.unmatched.put(session.id(), session));
         match.matchNamed(view, inventory);
@@ -80,6 +87,7 @@ final class InventoryMatch {
             entry.session()
                     .filter(id -> !matched.contains(id))
                     .flatMap(view::session)
+                    .filter(this::isMatchable)
                     .filter(session -> session.host().equals(inventory.host()))
                     .filter(session -> names.isSame(session.user(), entry.user()))
                     .ifPresent(session -> match(entry, session));
@@ -100,6 +108,7 @@ final class InventoryMatch {
     private SortedMap<Label, Deque<Session>> unmatchedByLabel() {
         SortedMap<Label, Deque<Session>> labels = new TreeMap<>();
         unmatched.values().stream()
+                .filter(this::isMatchable)
                 .sorted(LIVE_FIRST)
                 .forEach(session -> labels.computeIfAbsent(
                                 new Label(
@@ -108,6 +117,11 @@ final class InventoryMatch {
                                 label -> new ArrayDeque<>())
                         .add(session));
         return labels;
+    }
+
+    private boolean isMatchable(Session session) {
+        return session.status().endReason().map(EndReason::isIntended).orElse(true)
+                || !level.covers(FeatureLevel.RETURNING_SESSIONS);
     }
 
     private void matchLabel(InventoryEntry entry, Label label, SortedMap<Label, Deque<Session>> labels) {

@@ -16,6 +16,7 @@ final class Invariants {
                 new SeatsAreNeverExceeded(),
                 new PendingLogonsAreGuarded(),
                 new UsersHaveOneSession(),
+                new OnlyRequestsEndRunningSessions(),
                 new LimitsOnUsersAreKept(),
                 new HostsRunOneSessionPerUser(),
                 new TicketsOpenWhatWasAsked(),

@@ -19,7 +19,7 @@ final class LimitsOnUsersAreKept implements Invariant {
     public void check(Transition t) {
         for (Session session : t.sessions(SessionChange.GRANTED)) {
             List<Session> own = t.after().sessions().stream()
-                    .filter(other -> other.user().equals(session.user()))
+                    .filter(other -> other.user().equals(session.user()) && !NaiveLimits.isUncounted(t.after(), other))
                     .toList();
             t.before().site().ifPresent(site -> within(site.settings().userLimit(), own));
             within(

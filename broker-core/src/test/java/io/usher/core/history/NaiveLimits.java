@@ -1,5 +1,6 @@
 package io.usher.core.history;
 
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.security.UserName;
@@ -64,9 +65,15 @@ final class NaiveLimits {
     }
 
     private boolean givesWay(Session session) {
+        return isUncounted(image, session)
+                && (resource.settings().pools().contains(session.seat().pool())
+                        || image.site().stream()
+                                .allMatch(site -> site.featureLevel().covers(FeatureLevel.RETURNING_SESSIONS)));
+    }
+
+    static boolean isUncounted(StateImage image, Session session) {
         PoolId pool = session.seat().pool();
         return session.state() == SessionState.LOST
-                && resource.settings().pools().contains(pool)
                 && Recount.pool(image, pool).settings().sessions().oneSessionPerUser();
     }
 

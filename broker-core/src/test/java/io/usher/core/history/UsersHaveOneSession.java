@@ -6,9 +6,10 @@ import io.usher.core.command.AssignSession;
 import io.usher.core.event.SessionChange;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.session.SessionId;
+import io.usher.core.model.session.SessionState;
 import java.util.List;
 
-/** After a grant, the user has no other session that may be alive in the pools of the resource that allow only one. */
+/** After a grant, the user has only lost sessions beside it in the pools of the resource that allow only one. */
 final class UsersHaveOneSession implements Invariant {
 
     @Override
@@ -26,6 +27,7 @@ final class UsersHaveOneSession implements Invariant {
             assertThat(t.after().sessions().stream()
                             .filter(session -> session.user().equals(command.user()))
                             .filter(session -> pools.contains(session.seat().pool()))
+                            .filter(session -> session.state() != SessionState.LOST)
                             // Hosts and limits may have been otherwise when an older one came to be.
                             .filter(session -> isNew && !session.id().equals(granted)))
                     .as("other sessions of %s", command.user())

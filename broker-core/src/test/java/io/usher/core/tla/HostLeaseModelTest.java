@@ -4,6 +4,7 @@ import static io.usher.core.tla.RuleSwitchedOff.twoSessions;
 import static io.usher.core.tla.SearchBounds.LATE_MESSAGES;
 import static io.usher.core.tla.SearchBounds.LONG_HISTORY;
 import static io.usher.core.tla.SearchBounds.ONE_USER;
+import static io.usher.core.tla.SearchBounds.SESSIONS_RUN_ON;
 import static io.usher.core.tla.SearchBounds.SITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +34,7 @@ class HostLeaseModelTest {
 
     /** The floors are a tenth below what was found: a model that hardly moves has no fault either. */
     @ParameterizedTest
-    @CsvSource({"SITE, 160000", "LATE_MESSAGES, 17000", "LONG_HISTORY, 7000"})
+    @CsvSource({"SITE, 160000", "LATE_MESSAGES, 17000", "LONG_HISTORY, 7000", "SESSIONS_RUN_ON, 155000"})
     void holdsWithEveryRule(SearchBounds bounds, long fewestStates) throws IOException, InterruptedException {
         SearchResult result = new ModelSearch(folder).withEveryRule(bounds);
 
@@ -74,11 +75,11 @@ class HostLeaseModelTest {
         return Stream.of(
                 twoSessions("WaitOutLease", ONE_USER),
                 twoSessions("RefuseOutsideLease", ONE_USER),
-                twoSessions("EndOutsideLease", LONG_HISTORY),
+                twoSessions("EndOutsideLease", ONE_USER),
                 twoSessions("FullGrace", ONE_USER),
-                twoSessions("QuorumConfirms", LONG_HISTORY),
-                twoSessions("LeaseFromSending", LONG_HISTORY),
-                twoSessions("BootClock", LONG_HISTORY),
+                twoSessions("QuorumConfirms", ONE_USER),
+                twoSessions("LeaseFromSending", ONE_USER),
+                twoSessions("BootClock", ONE_USER),
                 twoSessions("SteadyLogTime", ONE_USER),
                 twoSessions("LostHostRegisters", LATE_MESSAGES),
                 twoSessions("NoLeaseByRegistration", LONG_HISTORY),
@@ -89,6 +90,7 @@ class HostLeaseModelTest {
                 twoSessions("PendingWait", ONE_USER),
                 new RuleSwitchedOff("PendingWait", SITE, "WithinCapacity"),
                 new RuleSwitchedOff("SeatsInFlight", SITE, "WithinCapacity"),
+                new RuleSwitchedOff("KeepSessions", SESSIONS_RUN_ON, "NoStranger"),
                 new RuleSwitchedOff("SingleUse", ONE_USER, "TicketUsedOnce"),
                 new RuleSwitchedOff("IncarnationCheck", ONE_USER, "TicketUsedOnce"),
                 new RuleSwitchedOff("FenceCheck", ONE_USER, "FenceNeverFalls"));

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
  * resources of a session are those that are open in it.
  *
  * <p>A lost session cannot be assigned until its host is up again. From then on it is the user's own, although the host
- * has yet to report whether it still runs: if it were given up, the host would be ordered to end it. If it is gone, the
- * user begins it anew with the same ticket. A session that certainly exists comes first, or a user might have two.
+ * has yet to report whether it still runs. If it is gone, the user begins it anew with the same ticket. A session that
+ * certainly exists comes first. A user who got a new session meanwhile has both, even in a pool with one per user.
  */
 final class ExistingSession {
 
@@ -73,19 +73,20 @@ final class ExistingSession {
         return near.stream().filter(session -> isUsable(session, client)).min(preference);
     }
 
-    /** The user's sessions on lost hosts that a new one replaces. */
-    List<Session> superseded(UserName user) {
+    /** The user's lost sessions in whose place a new one would be. */
+    List<Session> replaced(UserName user) {
         List<Session> near = inReach(user);
-        return near.isEmpty()
-                ? near
-                : near.stream()
-                        .filter(session -> session.state() == SessionState.LOST && isOnePerUser(session))
-                        .toList();
+        return near.isEmpty() ? near : near.stream().filter(this::isReplaceable).toList();
+    }
+
+    /** Whether the session is lost, and would have been the user's only one in its pool. */
+    boolean isReplaceable(Session session) {
+        return session.state() == SessionState.LOST && isOnePerUser(session);
     }
 
     /**
-     * The lost host of such a session, for a prelaunch: the host may only be cut off, and the replacement would give up
-     * unsaved work. A session that was itself prelaunched is no loss: its timer would end it, too. At feature level 1
+     * The lost host of such a session, for a prelaunch: the host may only be cut off, and the user has not asked for a
+     * second session. A session that was itself prelaunched is no loss: its timer would end it, too. At feature level 1
      * each is replaced all the same.
      */
     Optional<HostId> outOfSight(AssignSession command) {
@@ -94,7 +95,7 @@ final class ExistingSession {
         if (!isSpared) {
             return Optional.empty();
         }
-        return superseded(command.user()).stream()
+        return replaced(command.user()).stream()
                 .filter(session -> !session.isPrelaunched())
                 .findFirst()
                 .map(Session::host);

@@ -14,6 +14,7 @@ import io.usher.core.event.Event.DecisionRecorded;
 import io.usher.core.event.Event.SessionChanged;
 import io.usher.core.event.HostChange;
 import io.usher.core.event.SessionChange;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.decision.CandidateVerdict;
 import io.usher.core.model.decision.Decision;
 import io.usher.core.model.decision.DecisionRule;
@@ -215,9 +216,11 @@ final class NewSession {
     private Ruling settle(AssignSession command, Resource resource, Host host, Decision decision) {
         Session session = begin(command, resource, host);
         List<Event> events = new ArrayList<>();
-        for (Session lost : new ExistingSession(view, resource).superseded(command.user())) {
-            Session ended = lost.endedUnconfirmed(EndReason.SUPERSEDED, context.now(), context.position());
-            events.add(new SessionChanged(ended, SessionChange.ENDED));
+        if (!view.featureLevel().covers(FeatureLevel.RETURNING_SESSIONS)) {
+            for (Session lost : new ExistingSession(view, resource).replaced(command.user())) {
+                Session ended = lost.endedUnconfirmed(EndReason.SUPERSEDED, context.now(), context.position());
+                events.add(new SessionChanged(ended, SessionChange.ENDED));
+            }
         }
         events.add(new SessionChanged(session, SessionChange.GRANTED));
         if (host.power().isPresent() && !host.used().equals(host)) {

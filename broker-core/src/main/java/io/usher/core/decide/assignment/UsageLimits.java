@@ -1,5 +1,6 @@
 package io.usher.core.decide.assignment;
 
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.decision.LimitFinding;
 import io.usher.core.model.decision.LimitKind;
 import io.usher.core.model.pool.PoolId;
@@ -15,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Checks the limits on users for one more session. Every live session counts, also one without an arrival and one on a
- * lost host; but not those that the new one replaces.
+ * lost host. But a lost one does not count in a pool with one session per user, since it may have been replaced.
  */
 final class UsageLimits {
 
@@ -29,10 +30,14 @@ final class UsageLimits {
         this.user = user;
         this.resource = resource;
         List<Session> own = view.sessionsOf(user);
-        counted = own.isEmpty() ? own : without(own, new ExistingSession(view, resource).superseded(user));
+        counted = own.isEmpty() ? own : counted(own);
     }
 
-    private static List<Session> without(List<Session> sessions, List<Session> replaced) {
+    private List<Session> counted(List<Session> sessions) {
+        ExistingSession existing = new ExistingSession(view, resource);
+        List<Session> replaced = view.featureLevel().covers(FeatureLevel.RETURNING_SESSIONS)
+                ? sessions.stream().filter(existing::isReplaceable).toList()
+                : existing.replaced(user);
         return sessions.stream().filter(session -> !replaced.contains(session)).toList();
     }
 
