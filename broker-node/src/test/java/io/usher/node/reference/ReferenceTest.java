@@ -68,8 +68,6 @@ class ReferenceTest {
         Set<String> reasons = inSources(REASON_IN_SOURCE, "gateway", "rdp");
         Stream.of(Class.forName("io.usher.node.rdp.FirstPacketParsing$Fault").getEnumConstants())
                 .forEach(fault -> reasons.add(fault.toString().toLowerCase(Locale.ROOT)));
-        // Named after a constant of LaunchState.
-        reasons.add("host_lost");
         // The answer to another gateway's probe, which is neither logged nor counted.
         reasons.remove("probe");
 

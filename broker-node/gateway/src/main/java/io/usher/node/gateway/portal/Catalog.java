@@ -1,6 +1,7 @@
 package io.usher.node.gateway.portal;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import io.usher.client.SiteClient;
 import io.usher.node.files.RemoteApp;
 import io.usher.node.gateway.portal.http.Exchange;
@@ -16,8 +17,8 @@ import io.usher.proto.v1.UserResource;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The desktops and applications that a person may use. Thread-safe. */
 final class Catalog {
@@ -40,7 +41,7 @@ final class Catalog {
         return gateway;
     }
 
-    /** Returns a tile for each resource. */
+    /** Returns a tile for each resource, and one more for each further session in which it runs. */
     Future<JsonObject> tiles(Exchange exchange, Visitor visitor) {
         ListSessionsRequest request =
                 ListSessionsRequest.newBuilder().setUser(visitor.user()).build();
@@ -49,7 +50,8 @@ final class Catalog {
         return pages(exchange, request(exchange, visitor), ImmutableList.builder())
                 .compose(resources -> sessions.map(found -> {
                     JsonArray tiles = new JsonArray();
-                    resources.forEach(resource -> tiles.add(tile(resource, found.getSessionsList())));
+                    resources.forEach(
+                            resource -> tiles(resource, found.getSessionsList()).forEach(tiles::add));
                     return JsonObject.of("tiles", tiles);
                 }));
     }
@@ -83,11 +85,29 @@ final class Catalog {
                 });
     }
 
-    private static JsonObject tile(UserResource resource, List<Session> sessions) {
-        Optional<Session> running = sessions.stream()
-                .filter(session -> RUNNING.contains(session.getState()))
+    /** The newest session comes first. A lost one never takes the place of the tile that starts a new one. */
+    private static List<JsonObject> tiles(UserResource resource, List<Session> oldestFirst) {
+        List<Session> sessions = Lists.reverse(oldestFirst).stream()
                 .filter(session -> session.getRunningResourcesList().contains(resource.getResource()))
-                .findFirst();
+                .toList();
+        List<JsonObject> tiles = new ArrayList<>();
+        sessions.stream()
+                .filter(session -> RUNNING.contains(session.getState()))
+                .forEach(session -> tiles.add(tile(resource, session).put("earlier", !tiles.isEmpty())));
+        if (tiles.isEmpty()) {
+            tiles.add(tile(resource));
+        }
+        sessions.stream()
+                .filter(session -> session.getState() == Session.State.STATE_LOST)
+                .forEach(session -> tiles.add(tile(resource, session).put("lost", true)));
+        return tiles;
+    }
+
+    private static JsonObject tile(UserResource resource, Session session) {
+        return tile(resource).put("running", true).put("session", session.getName());
+    }
+
+    private static JsonObject tile(UserResource resource) {
         JsonObject tile = JsonObject.of(
                 "id",
                 id(resource),
@@ -100,14 +120,13 @@ final class Catalog {
                 "folders",
                 new JsonArray(List.copyOf(resource.getFolderPathList())),
                 "running",
-                running.isPresent());
+                false);
         if (resource.getBlockedTransfersCount() > 0) {
             tile.put("browserOnly", true);
         }
         if (isRemoteApp(resource)) {
             tile.put("fileOnly", true);
         }
-        running.ifPresent(session -> tile.put("session", session.getName()));
         return resource.getState() == Resource.State.STATE_MAINTENANCE
                 ? tile.put("maintenance", resource.getMaintenanceMessage())
                 : tile;

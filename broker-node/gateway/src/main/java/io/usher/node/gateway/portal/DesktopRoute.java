@@ -194,7 +194,7 @@ record DesktopRoute(
                     .failed(launch.session(), launch.fence(), outcome, String.valueOf(cause.getMessage())));
         }
 
-        /** The desktop stays connected while the brokers are unavailable. */
+        /** The desktop stays connected while the brokers are unavailable, and while they have lost its host. */
         @Override
         public Future<Void> check() {
             return route.cookies()
@@ -206,21 +206,15 @@ record DesktopRoute(
                         if (cause instanceof RelayException) {
                             return Future.failedFuture(cause);
                         }
-                        LOG.debug("could not check the sign-in and session of {}", visitor, cause);
+                        LOG.debug("could not check the sign-in of {}", visitor, cause);
                         return Future.succeededFuture();
                     });
         }
 
         private Future<Void> check(Visitor now) {
-            if (opened.isEmpty()) {
-                return ShadowRoutes.isHelper(now)
-                        ? Future.succeededFuture()
-                        : Future.failedFuture(new RelayException("permission_denied", "the role was revoked"));
-            }
-            return LaunchState.of(opened.get(), exchange, route.brokers())
-                    .compose(state -> state == LaunchState.HOST_LOST
-                            ? Future.failedFuture(new RelayException(state.word(), "the host is lost"))
-                            : Future.succeededFuture());
+            return opened.isPresent() || ShadowRoutes.isHelper(now)
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(new RelayException("permission_denied", "the role was revoked"));
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.usher.node.gateway.portal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.TextFormat;
@@ -62,6 +63,15 @@ class LaunchRoutesTest {
 
         assertThat(tile.getBoolean("running")).isEqualTo(isRunning);
         assertThat(tile.getString("session")).isEqualTo(isRunning ? SESSION : null);
+    }
+
+    @Test
+    void aLostSessionHasATileBesideTheOneThatStartsANewSession() throws Exception {
+        setSession("state: STATE_LOST running_resources: 'resources/office'");
+
+        JsonObject tile = call("tiles", JsonObject.of()).getJsonArray("tiles").getJsonObject(1);
+
+        assertThat(tile.getMap()).contains(entry("id", "office"), entry("session", SESSION), entry("lost", true));
     }
 
     @Test

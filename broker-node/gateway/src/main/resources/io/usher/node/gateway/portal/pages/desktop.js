@@ -10,11 +10,11 @@ import { awaitPicture, explainBlackPicture } from "./first-picture.js";
 import { IDLE, IdleTimer } from "./idle.js";
 import { awaitReplacement, dropPicture, keepPicture } from "./interruption.js";
 import { LAYOUTS, keyboardLayout } from "./keyboard.js";
-import { obtainSeat } from "./launch.js";
 import { setUpLauncher } from "./launcher.js";
 import { offerLogOff } from "./log-off.js";
 import { Logon, OTHER_HOST } from "./logon.js";
 import { FOR_A_PASSWORD, attemptLogon } from "./logon-attempt.js";
+import { lostHostNotice, obtainSeatOrWait } from "./lost-host.js";
 import { Opening } from "./opening.js";
 import { showQuality } from "./quality.js";
 import { FINAL, Retries, whyTheHostClosed } from "./reconnect.js";
@@ -53,8 +53,7 @@ for (let clicked = 0; ; clicked = performance.now()) {
   const reason = retries.explain(await work(new Logon(clicked), idle, retries).catch(reasonOf));
   idle.stop();
   dropPicture();
-  const goesOn = reason === "switched" || reason === "host_is_lost" && opening.sessionLost();
-  if (!goesOn) {
+  if (reason !== "switched") {
     await tellEnd(reason);
   }
   showProgress(text("connecting"));
@@ -77,12 +76,12 @@ function reasonOf(error) {
 
 // Keeps the desktop in the tab, and resolves with the reason why that is over.
 async function work(logon, idle, retries) {
-  let seat = await obtainSeat(opening);
+  let seat = await obtainSeatOrWait(opening, idle);
   for (;;) {
     const end = await attemptLogon(logon, opening, seat, (watch) => connect(seat, logon, watch, idle));
     const { reason, wasShown } = await explain(seat, end);
     if (reason === OTHER_HOST) {
-      seat = await obtainSeat(opening);
+      seat = await obtainSeatOrWait(opening, idle);
       continue;
     }
     if (reason === CRASHED) {
@@ -102,12 +101,11 @@ async function work(logon, idle, retries) {
       // A session without a desktop is ending because its failure was reported.
       return state === "ending" && !wasShown && !opening.session ? reason : state ?? "disconnected";
     }
-    if (state === "host_lost" || state === "not_started") {
+    if (state === "not_started") {
       opening.sessionLost();
       dropPicture();
     }
-    seat = await obtainSeat(opening)
-      .catch((error) => retries.mayBeUpgrading(error.code) ? seat : Promise.reject(error));
+    seat = await obtainSeatOrWait(opening, idle);
   }
 }
 
@@ -131,7 +129,7 @@ function settingsChanged(used, seat, isShown) {
       if (!isShown() || JSON.stringify(settings()) === JSON.stringify(used)) {
         return;
       }
-      if (await opening.refresh(seat) && !isUsingClipboard()) {
+      if (await opening.canReturn(seat) && !isUsingClipboard()) {
         resolve("changed");
       } else {
         clearTimeout(timer);
@@ -175,8 +173,9 @@ async function connect(seat, logon, watch, idle) {
     idle.connected(host.idleTimeout);
     showMissingSound(host.lacksSound);
     watch.start(host, () => onDesktop(host));
-    opening.watch({ launch }, connection.signal, watch);
+    opening.watch({ launch }, connection.signal, watch, lostHostNotice(connection.signal, startNew));
   };
+  const startNew = () => onSwitch?.(location.href);
   const isReplaceable = () => isShown() && !isUsingClipboard();
   const interruption = Promise.race([changed, switched, watch.failure, idle.expiry]);
   const reason = await untilCrash(() => screen.showDesktop(

@@ -8,6 +8,7 @@ import { IDLE } from "./idle.js";
 import { hasLoggedOff } from "./log-off.js";
 import { KEPT, ON_HOST } from "./logon.js";
 import { LAUNCH_FAILED } from "./logon-watch.js";
+import { HOST_LOST } from "./lost-host.js";
 import { problem, text } from "./texts.js";
 
 /** @typedef {{ name: string, kind: string }} Description */
@@ -27,8 +28,8 @@ const MAX_LATE_REPORTS = 60;
 // Reasons for which a connection ends: the session is gone, or it runs without this page.
 const GONE = ["ended", "ending", "not_started", "host_restarted"];
 const DETACHED = ["taken_over", "disconnected", IDLE];
-// Reasons for which the brokers refuse the return to a session.
-const NO_RETURN = ["session_not_found", "host_is_lost"];
+// The reason for which the brokers refuse the return to a session that is over.
+const NO_RETURN = "session_not_found";
 
 /**
  * By resource id; undefined for a resource that has no tile.
@@ -94,8 +95,9 @@ export class Opening {
     this.#showTitle();
   }
 
-  /** @param {{ session: string, fence: string, isNew?: boolean }} seat */
-  assigned({ session, fence, isNew = false }) {
+  /** @param {Seat & { session: string, fence: string, isNew?: boolean }} seat */
+  assigned({ launch, session, fence, isNew = false }) {
+    this.#seat = { launch };
     this.#isNewSession = isNew;
     this.#assignedSession = session;
     if (!this.#target.reconnect) {
@@ -104,13 +106,11 @@ export class Opening {
     }
   }
 
-  /** Gives up the session that the page has shown, if any, so that it gets a new one. Returns whether it had one. */
+  /** Gives up the session that the page has shown, if any, so that it gets a new one. */
   sessionLost() {
-    if (!this.#target.reconnect) {
-      return false;
+    if (this.#target.reconnect) {
+      this.startOver();
     }
-    this.startOver();
-    return true;
   }
 
   /**
@@ -118,17 +118,17 @@ export class Opening {
    * @param {Seat} seat
    * @param {AbortSignal} signal
    * @param {import("./logon-watch.js").LogonWatch} logon gets the reports
+   * @param {(state: string | undefined) => void} onState
    */
-  async watch(seat, signal, logon) {
+  async watch(seat, signal, logon, onState) {
     this.#logon = logon;
-    this.#seat = seat;
     for (let reports = 0; !signal.aborted; reports++) {
       const isStarting = !this.#hasFailed && !this.#running.includes(this.resource) && reports < MAX_STARTING_REPORTS;
       this.#isLaunching &&= isStarting;
       this.#showLaunch();
       // A hidden tab needs no news once it knows its session.
       if (!document.hidden || isStarting || logon.isUrgent) {
-        await this.refresh(seat, signal);
+        onState(await this.refresh(seat, signal));
       }
       const interval = isStarting ? STARTING_INTERVAL : RUNNING_INTERVAL;
       await pause(logon.isUrgent ? LOGON_INTERVAL : interval);
@@ -159,6 +159,36 @@ export class Opening {
       console.warn("no report on the session:", error.code);
     }
     return undefined;
+  }
+
+  /**
+   * Returns whether a new connection would get to the session.
+   * @param {Seat} seat
+   */
+  async canReturn(seat) {
+    return (await this.refresh(seat) ?? HOST_LOST) !== HOST_LOST;
+  }
+
+  /**
+   * Returns the state of the latest launch, or undefined if the site does not answer. A page that has had no launch
+   * can tell only whether the host is lost.
+   * @param {AbortSignal} signal
+   * @returns {Promise<string | undefined>}
+   */
+  async state(signal) {
+    try {
+      if (this.#seat) {
+        return (await call("launch-state", { launch: this.#seat.launch }, REPORT_TIMEOUT, signal)).state;
+      }
+      /** @type {{ tiles: { session?: string, lost?: boolean }[] }} */
+      const { tiles } = await call("tiles", {}, REPORT_TIMEOUT, signal);
+      return tiles.some((tile) => tile.lost && tile.session === this.session) ? HOST_LOST : "pending";
+    } catch (error) {
+      if (error instanceof Refusal && error.isTemporary) {
+        return undefined;
+      }
+      throw error;
+    }
   }
 
   /**
@@ -199,7 +229,7 @@ export class Opening {
    */
   end(reason) {
     const words = this.#explain(reason);
-    if (GONE.includes(reason) || NO_RETURN.includes(reason)) {
+    if (GONE.includes(reason) || reason === NO_RETURN) {
       this.startOver();
     }
     required("failure").hidden = true;
@@ -220,8 +250,8 @@ export class Opening {
       const [cause, host] = reason.split(ON_HOST);
       return [text("notConnected"), `${problem(cause)} ${text("onHost", { host })}`, text("tryAgain")];
     }
-    if (NO_RETURN.includes(reason)) {
-      return [text(reason === "host_is_lost" ? "notConnected" : "notRunning"), problem(reason), text("startAgain")];
+    if (reason === NO_RETURN) {
+      return [text("notRunning"), problem(reason), text("startAgain")];
     }
     // If anything else ran, the failure was shown when it happened, and is not why the session has ended.
     if (reason === LAUNCH_FAILED || GONE.includes(reason) && this.#hasFailed && this.#running.length === 0) {

@@ -13,14 +13,12 @@ export const FINAL = ["taken_over", "ending", "ended"];
 const AGENT_STOPPED = "agent_stopped";
 /** Reasons after which the desktop is probably still there. */
 const TRANSIENT = [
-  "changed", "unreachable", "unavailable", "host_closed", "host_unreachable", "host_lost", "timeout", AGENT_STOPPED
+  "changed", "unreachable", "unavailable", "host_closed", "host_unreachable", "host_is_lost", "timeout", AGENT_STOPPED
 ];
 
 // How long a host may take to report that a desktop has gone.
 const REPORT_DELAY = 3_000;
 const PROBE_TIMEOUT = 10_000;
-// An upgrade can take longer than the brokers need to declare the host lost.
-const MAX_AGENT_DOWNTIME = 120_000;
 // After this many failures of the host in a row, the user decides whether to go on.
 const MAX_HOST_FAILURES = 14;
 // The same for a gateway that answers calls, but whose WebSocket fails.
@@ -44,7 +42,7 @@ export class Retries {
       this.#failures++;
       this.#hostFailures += Number(reason !== "unreachable");
     }
-    const isTransient = TRANSIENT.includes(reason) || this.mayBeUpgrading(reason);
+    const isTransient = TRANSIENT.includes(reason);
     return isTransient && !isFinal && this.#hostFailures < MAX_HOST_FAILURES && this.#failures < MAX_FAILURES;
   }
 
@@ -58,21 +56,14 @@ export class Retries {
     if (reason === "changed") {
       showProgress(text("adjusting"));
     } else {
-      showProgress(text(reason === "host_lost" ? "hostLost" : "interrupted"), text("comingBack"));
+      showProgress(text("interrupted"), text("comingBack"));
     }
     if (this.#failures > 0) {
       await backOff(this.#failures);
     }
-    return this.#hasAgentStopped ? stateAfterAgentStop(seat) : settledState(seat);
-  }
-
-  /**
-   * The brokers may declare the host lost in the middle of an attempt to return. The page then goes on waiting for its
-   * agent, since a new session on another host would take the place of the user's open work.
-   * @param {string} reason why the attempt failed
-   */
-  mayBeUpgrading(reason) {
-    return this.#hasAgentStopped && reason === "host_is_lost";
+    const state = await settledState(seat);
+    // The host may have been shut down on purpose, so it is for the user to ask for a new session.
+    return this.#hasAgentStopped && state === "not_started" ? undefined : state;
   }
 
   /**
@@ -102,17 +93,6 @@ export async function whyTheHostClosed(seat) {
     return [...FINAL, "not_started"].includes(state) ? state : "disconnected";
   }
   return AGENT_STOPPED;
-}
-
-/**
- * Returns the state of a launch whose agent has stopped. A host that stays away may have been shut down on purpose, so
- * it is for the user to ask for a new session: the result is then undefined.
- * @param {{ launch: string }} seat
- * @returns {Promise<string | undefined>}
- */
-async function stateAfterAgentStop(seat) {
-  const state = await settledState(seat, ["host_lost"], MAX_AGENT_DOWNTIME);
-  return state === "host_lost" || state === "not_started" ? undefined : state;
 }
 
 /**
