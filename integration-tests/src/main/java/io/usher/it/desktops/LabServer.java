@@ -124,8 +124,12 @@ public final class LabServer implements AutoCloseable {
 
     /** Stops or resumes all its processes at once. */
     void setFrozen(boolean isFrozen) {
-        LabCommand.run(List.of(
-                "bash", "-c", FIND_GROUPS + "echo $1 >\"$groups/cgroup.freeze\"", cgroup, isFrozen ? "1" : "0"));
+        LabCommand.run(List.of("bash", "-c", "echo $1 >\"$0\"", freezer(), isFrozen ? "1" : "0"));
+    }
+
+    /** Returns the path of the file that freezes it while it holds 1. */
+    String freezer() {
+        return LabCommand.run(List.of("bash", "-c", FIND_GROUPS + "printf %s \"$groups/cgroup.freeze\"", cgroup));
     }
 
     /** Powers it off and discards its disk. */

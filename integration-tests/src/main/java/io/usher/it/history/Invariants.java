@@ -14,6 +14,7 @@ final class Invariants {
 
     static final String OVER_CAPACITY = "a host has more sessions than seats";
     static final String TWO_SESSIONS = "a user was given a second session";
+    static final String WORK_DESTROYED = "a host was ordered to end a session that nobody asked to end";
     static final String FENCE_FELL = "a fence did not rise";
 
     private final Map<String, LogPosition> fences = new LinkedHashMap<>();
@@ -33,11 +34,23 @@ final class Invariants {
                                 session.getUser() + " got " + session.getName() + " beside " + other + " at "
                                         + change.position())));
             }
+            if (isOrderedOffUnasked(session)) {
+                violations.add(new Violation(
+                        WORK_DESTROYED,
+                        session.getName() + ", " + session.getEndReason() + " at " + change.position()));
+            }
             if (granted || change.change() == SessionEvent.Change.CHANGE_REGRANTED) {
                 fenceFell(session).ifPresent(violations::add);
             }
         }
         return violations;
+    }
+
+    private static boolean isOrderedOffUnasked(Session session) {
+        return session.getState() == Session.State.STATE_ENDED
+                && session.getPendingAction() != Session.Action.ACTION_UNSPECIFIED
+                && session.getEndReason() != Session.EndReason.END_REASON_ENDED_ON_REQUEST
+                && session.getEndReason() != Session.EndReason.END_REASON_HOST_REMOVED;
     }
 
     private Optional<Violation> fenceFell(Session session) {

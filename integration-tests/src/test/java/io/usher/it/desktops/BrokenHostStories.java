@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A click on a tile while a real host is broken. The steps are in {@code portal-broken-hosts.mjs}. */
+/** A user of the portal while a real host is broken. */
 @Stories
 @Tag("desktops")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
@@ -25,6 +25,11 @@ class BrokenHostStories {
     @BeforeAll
     static void assumeTools() {
         BrowserScript.assumeTools();
+    }
+
+    @Test
+    void aTabWaitsForItsLostHostAndADesktopThatWasLeftBehindReturns() throws IOException {
+        lab.playStory("portal-lost-host.mjs", "lostHost", Map.of());
     }
 
     /** It leaves h1 recovering, which would change where later stories are placed. */

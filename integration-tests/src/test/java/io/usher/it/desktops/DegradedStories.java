@@ -66,6 +66,21 @@ class DegradedStories {
         play("explainAMissingHomeAndAShutdown", user);
     }
 
+    @Test
+    void aUserTypesOnWhileHerHostIsCutOffFromTheBrokersAndWhileItIsFrozen() throws IOException {
+        LabUser user = site.newUser();
+        try {
+            site.runInBrowser(
+                    "stalled-host.mjs",
+                    site.portal(0),
+                    user.name(),
+                    user.password(),
+                    site.host().freezer());
+        } finally {
+            site.host().setFrozen(false);
+        }
+    }
+
     private void play(String story, LabUser user) throws IOException {
         site.runInBrowser(SCRIPT, story, site.portal(0), user.name(), user.password());
     }

@@ -274,10 +274,9 @@ class HostFeatureStories {
     }
 
     @Test
-    void lostHostIsReportedAndEndsOnlyReplacedDesktopsWhenItIsBack() {
+    void lostHostIsReportedAndKeepsItsDesktopsEvenIfTheyWereReplaced() {
         site.change("notification set lost --when=lost-hosts --for=0s", "notification delete lost --yes");
         Desktop replaced = site.open(ALICE, h2, "west");
-        Desktop kept = site.open(BOB, h2, "west");
 
         cutOffSecondHost();
         site.awaitState(replaced.session(), Session.State.STATE_LOST);
@@ -289,9 +288,8 @@ class HostFeatureStories {
                 .isTrue();
         connectSecondHost();
 
-        site.awaitEnd(ALICE, h2, replaced);
-        site.awaitState(kept.session(), Session.State.STATE_ACTIVE);
-        assertThat(kept.window().isConnected()).isTrue();
+        site.awaitState(replaced.session(), Session.State.STATE_ACTIVE);
+        assertThat(replaced.window().isConnected()).isTrue();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.usher.core.command.RegisterHost;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.host.HostId;
@@ -46,8 +47,12 @@ final class Story {
 
     /** Entries 1 to 5: a site, a pool with two hosts of one seat each, a desktop. */
     static Story ofTwoHosts() {
+        return ofTwoHosts(FeatureLevel.FIRST);
+    }
+
+    static Story ofTwoHosts(FeatureLevel level) {
         Story story = new Story();
-        story.commit("", new FoundSite(new SiteId("lab"), "", SiteSettings.DEFAULTS));
+        story.commit("", new FoundSite(new SiteId("lab"), "", SiteSettings.DEFAULTS, level));
         story.commit("", new CreatePool(new PoolId("office"), "", PoolSettings.DEFAULTS));
         story.commit("", host("h1"));
         story.commit("", host("h2"));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.it.client.CallOutcome;
@@ -237,6 +238,24 @@ class WitnessCheckTest {
 
         assertThat(story.brokenRules(List.of(), NO, List.of(over))).isEmpty();
         assertThat(story.brokenRules(List.of(), NO, List.of(over, fresh))).containsExactly(HostCheck.LEASE_CUT_SHORT);
+    }
+
+    /** The rule of feature level 6 serves as the bug. */
+    @Test
+    void findsASessionThatIsOrderedOffBecauseItWasReplaced() {
+        Story sound = Story.ofTwoHosts(FeatureLevel.highest());
+        Story faulty = Story.ofTwoHosts(FeatureLevel.FLOOR);
+        for (Story either : List.of(sound, faulty)) {
+            either.commit("a", assign("alice"));
+            either.commit(
+                    "",
+                    new MarkHostLost(
+                            new HostId("h1"), new HostIncarnation(new LogPosition(3, 0)), Duration.ofMinutes(1)));
+            either.commit("b", assign("alice"));
+        }
+
+        assertThat(sound.brokenRules()).isEmpty();
+        assertThat(faulty.brokenRules()).containsExactly(Invariants.WORK_DESTROYED);
     }
 
     private static final List<Stay> NO = List.of();

@@ -8,7 +8,6 @@ import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Stories;
 import io.usher.it.fixture.Workspace;
-import io.usher.it.history.Stay;
 import io.usher.it.traffic.CheckedRun;
 import io.usher.it.traffic.Farm;
 import io.usher.it.traffic.FleetHost;
@@ -61,7 +60,7 @@ class HostLossStories {
     }
 
     @Test
-    void givesAUserAnotherSessionOnlyWhenTheHostsLeaseIsOverAndEndsTheOldOneWhenTheHostIsBack() {
+    void givesAUserAnotherSessionOnlyWhenTheHostsLeaseIsOverAndKeepsTheOldOne() {
         HostFleet fleet = run.hosts(site.shape(2, 10));
         Waiting.until("hosts", LIMIT, () -> site.hostsUp() == 2);
         Assignment first = assign();
@@ -80,16 +79,13 @@ class HostLossStories {
         Duration waited = Duration.ofNanos(System.nanoTime() - silent);
 
         assertThat(waited).as("time until the user got another session").isGreaterThan(HOST_LEASE);
-        assertThat(stateOf(first)).isEqualTo(Session.State.STATE_ENDED);
+        assertThat(stateOf(first)).isEqualTo(Session.State.STATE_LOST);
         assertThat(arrive(host, meanwhile)).as("entry outside the lease").isInstanceOf(Entry.Denied.class);
         assertThat(arrive(fleet.host(elsewhere.getHost()), elsewhere)).isInstanceOf(Entry.Granted.class);
 
         host.reconnect();
-        Waiting.until(
-                "the old session to be ended on its host",
-                LIMIT,
-                () -> host.users().isEmpty());
-        assertThat(host.stays()).hasSize(1).extracting(Stay::until).allMatch(java.util.OptionalLong::isPresent);
+        Waiting.until("the old session to return", LIMIT, () -> stateOf(first) == Session.State.STATE_ACTIVE);
+        assertThat(host.users()).containsExactly("alice");
         assertThat(stateOf(elsewhere)).isEqualTo(Session.State.STATE_ACTIVE);
         site.assertHistoryIsCorrect();
     }
