@@ -35,6 +35,7 @@ public final class AccessRecord implements LogObserver, AutoCloseable {
 
     private final Path root;
     private final Backlog backlog;
+    private final Retention retention;
     private final RecordWriter writer;
     private final ExecutorService readers = DaemonThreads.onDemand("access-report", READERS, READS_WAITING);
     private final List<AccessEvent> ofEntry = new ArrayList<>();
@@ -47,13 +48,14 @@ public final class AccessRecord implements LogObserver, AutoCloseable {
      * @param room how many more bytes the record may take on its disk
      */
     public AccessRecord(Path root, LongSupplier room) {
-        this(root, room, BACKLOG_EVENTS);
+        this(root, room, BACKLOG_EVENTS, System::nanoTime);
     }
 
-    AccessRecord(Path root, LongSupplier room, int backlogEvents) {
+    AccessRecord(Path root, LongSupplier room, int backlogEvents, LongSupplier nanoTime) {
         this.root = root;
         this.backlog = new Backlog(backlogEvents);
-        this.writer = new RecordWriter(root, room, backlog);
+        this.retention = new Retention(nanoTime);
+        this.writer = new RecordWriter(root, room, backlog, retention);
     }
 
     @Override
@@ -96,12 +98,19 @@ public final class AccessRecord implements LogObserver, AutoCloseable {
     private void observed(BrokerView view) {
         hasBegun = true;
         int days = view.securitySettings().accessRecordRetentionDays();
-        writer.keepFrom(DayFile.dayOf(view.now().epochMillis()).minusDays(days));
+        if (retention.observe(view.applied().index(), view.now().epochMillis(), days)) {
+            writer.wake();
+        }
     }
 
     /** A broker does not replay the entries before its snapshot, so their events have to be on the disk first. */
     @Override
     public void beforeSnapshot() {
+        save();
+    }
+
+    /** Forces the events so far to the disk, where a {@link RecordCopy} finds them. A failure becomes the warning. */
+    public void save() {
         if (hasBegun) {
             writer.checkpoint();
         }
@@ -133,7 +142,7 @@ public final class AccessRecord implements LogObserver, AutoCloseable {
     @Override
     public void close() {
         readers.shutdownNow();
-        beforeSnapshot();
+        save();
         writer.close();
     }
 }

@@ -4,7 +4,6 @@ import io.usher.node.process.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -38,11 +37,12 @@ final class RecordWriter implements AutoCloseable {
     private final Path root;
     private final LongSupplier room;
     private final Backlog backlog;
+    private final Retention retention;
     private final ScheduledThreadPoolExecutor thread;
     private final AtomicBoolean isDue = new AtomicBoolean();
     private final AtomicBoolean isCheckpointDue = new AtomicBoolean();
     private Optional<RecordDirectory> directory = Optional.empty();
-    private volatile LocalDate firstDayKept = LocalDate.EPOCH;
+    private long revisionAtStart;
     private volatile Contents contents = Contents.EMPTY;
     private volatile Optional<String> failure = Optional.empty();
 
@@ -51,10 +51,11 @@ final class RecordWriter implements AutoCloseable {
         void run(RecordDirectory directory) throws IOException;
     }
 
-    RecordWriter(Path root, LongSupplier room, Backlog backlog) {
+    RecordWriter(Path root, LongSupplier room, Backlog backlog, Retention retention) {
         this.root = root;
         this.room = room;
         this.backlog = backlog;
+        this.retention = retention;
         // The queue holds two timers and a task for each thread that waits. After the close nothing is written.
         this.thread = new ScheduledThreadPoolExecutor(
                 1, DaemonThreads.named("access-record"), new ThreadPoolExecutor.DiscardPolicy());
@@ -66,14 +67,6 @@ final class RecordWriter implements AutoCloseable {
     void wake() {
         schedule(isDue, DELAY, opened -> {});
         schedule(isCheckpointDue, CHECKPOINT_INTERVAL, RecordDirectory::save);
-    }
-
-    /** Deletes the days before one soon. */
-    void keepFrom(LocalDate day) {
-        if (!day.equals(firstDayKept)) {
-            firstDayKept = day;
-            wake();
-        }
     }
 
     /** Writes the backlog, and returns whether all of it can be read now. */
@@ -127,9 +120,8 @@ final class RecordWriter implements AutoCloseable {
 
     private boolean run(Step step) {
         try {
-            RecordDirectory opened = directory.isPresent() ? directory.get() : RecordDirectory.open(root, room);
-            directory = Optional.of(opened);
-            opened.keepFrom(firstDayKept);
+            RecordDirectory opened = directory.isPresent() ? directory.get() : open();
+            opened.keepFrom(retention.nextFirstDay(opened.contents(), revisionAtStart));
             backlog.writeTo(opened);
             step.run(opened);
             if (failure.isPresent()) {
@@ -144,6 +136,13 @@ final class RecordWriter implements AutoCloseable {
         } finally {
             directory.ifPresent(opened -> contents = opened.contents());
         }
+    }
+
+    private RecordDirectory open() throws IOException {
+        RecordDirectory opened = RecordDirectory.open(root, room);
+        directory = Optional.of(opened);
+        revisionAtStart = opened.contents().revision();
+        return opened;
     }
 
     private void failed(String why, Exception cause) {

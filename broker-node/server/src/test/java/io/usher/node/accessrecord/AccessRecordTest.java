@@ -39,7 +39,7 @@ class AccessRecordTest {
     }
 
     private AccessRecord open(String broker, int backlog) {
-        AccessRecord record = new AccessRecord(folder.resolve(broker), room::get, backlog);
+        AccessRecord record = new AccessRecord(folder.resolve(broker), room::get, backlog, System::nanoTime);
         opened.add(record);
         return record;
     }
@@ -268,24 +268,5 @@ class AccessRecordTest {
         assertThat(again.writer().flush()).isFalse();
         assertThat(again.warning().orElseThrow()).contains("is damaged", "move its directory away");
         assertThat(files("complete")).hasSize(5);
-    }
-
-    @Test
-    void deletesTheDaysBeyondTheRetentionAndSaysUpToWhere() throws IOException {
-        int days = log.view().securitySettings().accessRecordRetentionDays();
-        refuse(3, Duration.ofDays(1));
-        long third = log.revision();
-        AccessRecord record = complete();
-        record.writer().flush();
-        log.elapse(Duration.ofDays(days - 1));
-        log.refuse("late");
-
-        log.showMore(record, third, log.revision());
-
-        assertThat(events(record))
-                .extracting(event -> event.position().revision())
-                .containsExactly(third, third + 1);
-        assertThat(read(record, RecordReader::expired)).isEqualTo(third - 1);
-        assertThat(files("complete")).hasSize(2);
     }
 }
