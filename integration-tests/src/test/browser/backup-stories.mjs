@@ -3,7 +3,7 @@ import { act, confirm, dialog, fitsEverywhere, visit } from "./console-steps.mjs
 
 const brokers = (page) => page.getByRole("table", { name: "Backups by broker" });
 
-// Returns when a broker has its first backup.
+// For a site whose backups are off. Returns when a broker has a backup.
 export async function scheduleBackups(page, passphrase) {
   await visit(page, "Backups");
   await act(page, "Schedule backups");
@@ -16,6 +16,11 @@ export async function scheduleBackups(page, passphrase) {
 }
 
 export async function backupsAreScheduledAndTakenOnRequest(page) {
+  await visit(page, "Backups");
+  await page.getByText("They lack the site's keys").waitFor();
+  await brokers(page).getByText("Verified").first().waitFor();
+  await fitsEverywhere(page, "default-backups");
+  await turnOff(page);
   await scheduleBackups(page, "correct horse battery staple");
   await act(page, "Back up now");
   await confirm(page, "Back up");
@@ -25,6 +30,10 @@ export async function backupsAreScheduledAndTakenOnRequest(page) {
   await confirm(page, "Save");
   await page.getByText("Each broker keeps 14 daily backups").waitFor();
   await fitsEverywhere(page, "backups");
+  await turnOff(page);
+}
+
+async function turnOff(page) {
   await act(page, "Turn off backups");
   await confirm(page, "Turn off");
   await page.getByText("Backups are not scheduled.", { exact: true }).waitFor();

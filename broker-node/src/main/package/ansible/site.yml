@@ -82,6 +82,7 @@
             --pool {{ usher_pool | default('office') | quote }}
             --administrator {{ usher_administrator | default('admin') | quote }}
             {{ '--virtual-ip ' ~ usher_virtual_ip | quote if usher_virtual_ip is defined else '' }}
+          register: created
           no_log: true
 
         - name: Publish a desktop
@@ -100,6 +101,17 @@
         - name: Show the error
           ansible.builtin.fail:
             msg: "{{ ansible_failed_result.stderr | default(ansible_failed_result.msg, true) }}"
+      # The command prints it only once, also if it then reports a failure.
+      always:
+        - name: Save the passphrase of the backups beside this playbook
+          ansible.builtin.copy:
+            content: "{{ created.stdout | regex_findall('Backup passphrase: (.+)') | first }}"
+            dest: "{{ playbook_dir }}/{{ usher_site }}-backup-passphrase"
+            mode: "0600"
+          delegate_to: localhost
+          become: false
+          no_log: true
+          when: "'Backup passphrase: ' in created.stdout | default('')"
 
 - name: Add the other brokers
   hosts: usher_brokers:!usher_brokers[0]

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
@@ -18,12 +19,14 @@ import io.usher.it.traffic.HostFleet;
 import io.usher.it.traffic.SteadyCalls;
 import io.usher.it.traffic.Workload;
 import io.usher.proto.v1.BrokerServiceGrpc;
+import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.GetSecuritySettingsRequest;
 import io.usher.proto.v1.Pool;
 import io.usher.proto.v1.PromoteBrokerRequest;
 import io.usher.proto.v1.SecuritySettings;
 import io.usher.proto.v1.SiteServiceGrpc;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,6 +94,7 @@ class UpgradeIT {
         people.close();
         assignments.close();
         assertThat(people.failures()).isEmpty();
+        hasBackupsWithoutAnySetup(cluster);
 
         goesBackInVain(cluster, previous);
         requireNoFailedCall(run.finish());
@@ -209,6 +213,21 @@ class UpgradeIT {
         b3.switchTo(present);
         b3.start();
         cluster.awaitEveryBroker();
+    }
+
+    private static void hasBackupsWithoutAnySetup(TestCluster cluster) {
+        ServerProcess asked = cluster.awaitPrimary();
+        Waiting.until(
+                "a backup on every broker",
+                TIMEOUT,
+                () -> PreviousRelease.status(cluster, asked).getBrokersList().stream()
+                        .allMatch(broker -> broker.getBackups().getCount() > 0));
+        for (BrokerStatus broker : PreviousRelease.status(cluster, asked).getBrokersList()) {
+            Path file = Path.of(broker.getBackups().getLatestFile());
+            CommandResult verified = CommandResult.of(Map.of(), List.of("backup", "verify", file.toString()));
+            assertThat(verified.status()).as(verified.output()).isZero();
+            assertThat(file).content(StandardCharsets.ISO_8859_1).contains("access-record/");
+        }
     }
 
     /** The way back after the upgrade has finished. */

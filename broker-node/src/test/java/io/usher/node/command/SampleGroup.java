@@ -78,7 +78,7 @@ public final class SampleGroup implements LocalReplica, OtherBrokers {
                 .thenApply(found -> new StateDigestAt(found.applied().index(), found.value()));
     }
 
-    /** Once backups are scheduled, each broker has one, except that the disk of b3 is too small for a year's. */
+    /** Unless backups are off, each broker has one, except that the disk of b3 is too small for a year's. */
     private Optional<BackupState> backupsOf(String id) {
         BrokerView view = broker.read(Freshness.STALE, Deadline.after(Duration.ofSeconds(5)), found -> found)
                 .toCompletableFuture()
@@ -88,8 +88,11 @@ public final class SampleGroup implements LocalReplica, OtherBrokers {
         List<StoredBackup> stored = List.of(new StoredBackup(file, Run.NOW, false, 14_500));
         boolean isFull = id.equals("b3") && view.config().values("backups.keep").contains("365");
         Optional<String> error = isFull ? Optional.of("No space left on device") : Optional.empty();
+        BackupState.Keys keys = view.config().find("backups.passphrase").isPresent()
+                ? BackupState.Keys.INCLUDED
+                : BackupState.Keys.NO_PASSPHRASE;
         return BackupStatuses.isScheduled(view)
-                ? Optional.of(new BackupState(true, false, stored, error, true, List.of()))
+                ? Optional.of(new BackupState(true, false, stored, error, keys, List.of()))
                 : Optional.empty();
     }
 

@@ -53,6 +53,9 @@ class AnsibleIT {
                 .untilAsserted(() -> assertThat(onEachMachine("ip -brief address"))
                         .anyMatch(addresses -> addresses.contains(InstalledSite.VIRTUAL_IP)));
         assertThat(String.join("", onEachMachine("journalctl"))).doesNotContainPattern(TOKEN);
+        String passphrase = Files.readString(folder.resolve("bremen-backup-passphrase"));
+        assertThat(passphrase).matches("[a-z2-7-]{29}");
+        assertThat(String.join("", onEachMachine("journalctl"))).doesNotContain(passphrase);
         List<String> before = state(workstation);
 
         assertThat(play(0).lines())

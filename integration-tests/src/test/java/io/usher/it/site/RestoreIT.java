@@ -9,9 +9,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -53,17 +53,33 @@ class RestoreIT {
         }
     }
 
-    /** Nothing is done on the host or on the administrator's machine. */
+    /**
+     * Needs only a backup and what 'site create' printed. Nothing is done on the host or on the administrator's
+     * machine.
+     */
     private void loseAndRestore(SetUpSite site) throws Exception {
         Machine m1 = site.machine("m1");
-        Path passphrase = Files.writeString(folder.resolve("passphrase"), "correct horse battery staple\n");
+        String printed = site.printed("(?<=Backup passphrase: )\\S+");
+        Path passphrase = Files.writeString(folder.resolve("passphrase"), printed + "\n");
         String backup = folder.resolve("site.backup") + " --passphrase-file " + passphrase;
-        assertThat(m1.usher("backup save " + backup + " --root " + m1.root())).doesNotContain("warning");
-        assertThat(site.usher("cluster status")).contains("backups are not scheduled");
-        String scheduled = site.usher("backup schedule -o wide --passphrase-file " + passphrase);
-        assertThat(scheduled).contains("VERIFIED").doesNotContain("warning");
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(site.usher("backup list"))
+                        .contains("VERIFIED")
+                        .doesNotContain("warning"));
         assertThat(site.usher("cluster status")).doesNotContain("backup");
-        Files.copy(latestOf("m1", scheduled), folder.resolve("site.backup"), StandardCopyOption.REPLACE_EXISTING);
+        assertThat(m1.setUp("site create bremen --portal-listen " + site.portal("m1")))
+                .contains("The backup settings were not changed")
+                .doesNotContain("Backup passphrase");
+        site.usher("assign --user rita desktop --client-address 192.0.2.44");
+        // Instead of waiting for the night.
+        Files.copy(latestOf("m1", site.usher("backup now -o wide")), folder.resolve("site.backup"));
+        assertThat(m1.usher("backup save " + folder.resolve("by-root.backup") + " --passphrase-file " + passphrase
+                        + " --root " + m1.root()))
+                .doesNotContain("warning");
+        assertThat(folder.resolve("by-root.backup"))
+                .content(StandardCharsets.ISO_8859_1)
+                .contains("access-record/");
+        requireNowhere(m1.root(), printed);
 
         Machine spare = site.machine("spare");
         assertThat(spare.attempt("site restore " + backup + " --address " + spare.address() + " --root " + spare.root())
@@ -77,7 +93,19 @@ class RestoreIT {
         assertThat(m1.usher("site restore " + backup + " --root " + m1.root())).contains("Site bremen is restored");
 
         awaitDesktop(site, "alice");
+        assertThat(site.usher("report events --csv")).contains(",launch,rita,192.0.2.44,", ",launch,alice,");
         awaitPortal(site.browser("m1").build(), site.portal("m1"));
+    }
+
+    /** Covers the logs of the services and the Raft log. The outputs of commands are the test's own files. */
+    private static void requireNowhere(Path machine, String secret) throws IOException {
+        for (Path file : MoreFiles.fileTraverser().breadthFirst(machine)) {
+            if (Files.isRegularFile(file) && !file.getFileName().toString().startsWith("output")) {
+                assertThat(Files.readString(file, StandardCharsets.ISO_8859_1).contains(secret))
+                        .as(file.toString())
+                        .isFalse();
+            }
+        }
     }
 
     /** The passphrase is a secret of the site's configuration, so this also shows that those were restored. */

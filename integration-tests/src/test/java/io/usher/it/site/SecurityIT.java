@@ -57,8 +57,6 @@ class SecurityIT {
                     .contains("The portal was not set up", "usher broker join");
         }
         site.create();
-        Path passphrase = Files.writeString(folder.resolve("passphrase"), "correct horse battery staple\n");
-        site.usher("backup schedule --passphrase-file " + passphrase);
     }
 
     @AfterAll

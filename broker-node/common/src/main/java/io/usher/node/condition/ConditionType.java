@@ -33,12 +33,15 @@ public enum ConditionType {
     HOST_UNHEALTHY(Severity.WARNING, "Hosts are unhealthy"),
     HOST_UNTRUSTED(Severity.WARNING, "An agentless host presents an identity that is not trusted"),
     HOST_NOT_REACHED(Severity.WARNING, "Users do not arrive at a host"),
+    HOST_NEEDS_RESTART(Severity.WARNING, "xrdp on a host still runs code that an update has replaced"),
+    LOCAL_HOMES(Severity.WARNING, "A pool does not delete or reset used machines, because they may hold users' files"),
     POWER(Severity.WARNING, "A machine failed to start, stop or reset, or a broker lacks a power driver"),
     GATEWAY_DOWN(Severity.WARNING, "A gateway is down or stopped"),
     KEEPALIVED(Severity.WARNING, "A gateway cannot take the virtual IP"),
     SETTINGS_NOT_APPLIED(Severity.WARNING, "A machine cannot apply a section of the site's configuration"),
     CERTIFICATE(Severity.WARNING, "A certificate, CA or credential has expired, soon will, or is missing"),
     BACKUP_FAILING(Severity.WARNING, "The backups of a broker fail, are overdue, or are incomplete"),
+    BACKUPS_NOT_SCHEDULED(Severity.WARNING, "Backups are turned off"),
     NOTIFICATIONS_FAILING(Severity.WARNING, "The mail server, webhook or script does not accept notifications"),
     ACCESS_RECORD(Severity.WARNING, "A broker cannot write its access record"),
     CLOCK(Severity.WARNING, "Clocks differ"),
@@ -51,7 +54,6 @@ public enum ConditionType {
     REDUNDANCY(
             Severity.ADVICE,
             "The number of brokers, the portals' addresses or the copies of backups do not protect against a failure"),
-    BACKUPS_NOT_SCHEDULED(Severity.ADVICE, "The site has no backup schedule"),
     UPGRADE_UNFINISHED(Severity.ADVICE, "Brokers, gateways or hosts still run the previous release"),
     BROKER_DISABLED(Severity.ADVICE, "A broker is disabled");
 

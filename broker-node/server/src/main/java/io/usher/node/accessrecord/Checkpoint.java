@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -24,22 +26,37 @@ final class Checkpoint {
     private Checkpoint() {}
 
     static void write(Path file, Contents contents) throws IOException {
+        DurableFile.write(file, out -> out.write(bytes(contents)));
+    }
+
+    static byte[] bytes(Contents contents) {
         StringBuilder text = new StringBuilder(FORMAT + "\n");
         text.append(line("revision", contents.revision(), contents.time(), contents.expired()));
         contents.files().forEach(day -> text.append(line("file", day.day(), day.first(), day.last(), day.bytes())));
         contents.gaps()
                 .forEach(gap -> text.append(line("gap", gap.first(), gap.last(), gap.startTime(), gap.endTime())));
-        String whole = text + checksum(text.toString());
-        DurableFile.write(file, out -> out.write(whole.getBytes(StandardCharsets.US_ASCII)));
+        return (text + checksum(text.toString())).getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Throws {@link IOException} also for a damaged file, and says what to do then. */
     static Contents read(Path file) throws IOException {
-        String whole = Files.readString(file, StandardCharsets.ISO_8859_1);
+        return parse(Files.readAllBytes(file)).orElseThrow(() -> unusable(file, "is damaged, or of a later release"));
+    }
+
+    /** Returns empty for damaged bytes, and for those of a later release. */
+    static Optional<Contents> parse(byte[] bytes) {
+        String whole = new String(bytes, StandardCharsets.ISO_8859_1);
         String text = whole.substring(0, Math.max(0, whole.lastIndexOf("checksum ")));
-        if (!whole.equals(text + checksum(text)) || !text.startsWith(FORMAT + "\n")) {
-            throw unusable(file, "is damaged, or of a later release");
+        boolean isIntact = whole.equals(text + checksum(text)) && text.startsWith(FORMAT + "\n");
+        try {
+            return isIntact ? Optional.of(contents(text)) : Optional.empty();
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException e) {
+            // Anyone who can change a backup can compute the checksum.
+            return Optional.empty();
         }
+    }
+
+    private static Contents contents(String text) {
         List<String[]> lines =
                 text.lines().skip(1).map(line -> line.split(" ", -1)).toList();
         List<DayFile> files = new ArrayList<>();

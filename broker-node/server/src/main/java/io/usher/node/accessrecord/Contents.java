@@ -86,6 +86,28 @@ record Contents(long revision, long time, long expired, List<DayFile> files, Lis
         return new Contents(revision, time, Math.max(expired, excerpt.expired()), files, left);
     }
 
+    /**
+     * The contents with only the newest files that fit into a size, and one gap in place of all that is before them.
+     */
+    Contents newest(long maxBytes) {
+        int from = files.size();
+        for (long left = maxBytes; from > 0 && files.get(from - 1).bytes() <= left; from--) {
+            left -= files.get(from - 1).bytes();
+        }
+        if (from == 0) {
+            return this;
+        }
+        DayFile cut = files.get(from - 1);
+        Gap before = new Gap(1, cut.last(), 0, Math.min(time, cut.endTime()));
+        Stream<Gap> later = gaps.stream().filter(gap -> gap.first() > cut.last());
+        return new Contents(
+                revision,
+                time,
+                expired,
+                files.subList(from, files.size()),
+                Stream.concat(Stream.of(before), later).toList());
+    }
+
     /** The contents without the days before one. */
     Contents keepingFrom(LocalDate day) {
         long latest = files.stream()

@@ -1,5 +1,6 @@
 package io.usher.node.accessrecord;
 
+import com.google.common.base.Preconditions;
 import java.time.LocalDate;
 
 /**
@@ -13,6 +14,10 @@ record DayFile(LocalDate day, long first, long last, long bytes) {
     static final String SUFFIX = ".events";
 
     private static final long DAY_MILLIS = 86_400_000;
+
+    DayFile {
+        Preconditions.checkArgument(bytes >= 0, "negative length");
+    }
 
     static LocalDate dayOf(long time) {
         return LocalDate.ofEpochDay(Math.floorDiv(time, DAY_MILLIS));

@@ -46,10 +46,7 @@ final class RecordDirectory {
      * @param room how many more bytes the record may take on its disk
      */
     static RecordDirectory open(Path root, LongSupplier room) throws IOException {
-        if (!Files.isDirectory(root)) {
-            Files.createDirectory(
-                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        }
+        create(root);
         Path checkpoint = root.resolve(Checkpoint.NAME);
         if (!Files.exists(checkpoint)) {
             if (!dayFiles(root).isEmpty()) {
@@ -60,6 +57,14 @@ final class RecordDirectory {
         RecordDirectory directory = new RecordDirectory(root, room, Checkpoint.read(checkpoint));
         directory.returnToCheckpoint();
         return directory;
+    }
+
+    /** The files have names and addresses, so the directory is private. */
+    static void create(Path root) throws IOException {
+        if (!Files.isDirectory(root)) {
+            Files.createDirectory(
+                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
     }
 
     private void returnToCheckpoint() throws IOException {

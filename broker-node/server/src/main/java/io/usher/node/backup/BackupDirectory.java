@@ -28,6 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Where a broker keeps its backups. It touches only files that are named after its site and its id.
@@ -40,10 +42,21 @@ public record BackupDirectory(Path path, SiteId site, String broker, long reserv
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final String EXTRA = "_extra";
     private static final int BUFFER_BYTES = 64 << 10;
+    private static final Logger LOG = LoggerFactory.getLogger(BackupDirectory.class);
 
     /** Writes the content of a file. */
     interface Content {
         void writeTo(OutputStream out) throws IOException;
+    }
+
+    /**
+     * Returns the place for the backups of a storage directory: beside it, where they outlive it, or else in it, the
+     * one place that every broker can write to.
+     */
+    public static Path placeFor(Path storage) {
+        Path beside = Path.of(storage + "-backups");
+        boolean isPossible = Files.exists(beside, NOFOLLOW_LINKS) || Files.isWritable(beside.resolveSibling("."));
+        return isPossible ? beside : storage.resolve("backups");
     }
 
     private String prefix() {
@@ -78,14 +91,35 @@ public record BackupDirectory(Path path, SiteId site, String broker, long reserv
         }
     }
 
-    /** Counts the two kinds separately, so that a series of extra backups cannot displace the daily ones. */
-    void prune(long keep, boolean isExtra, Instant now) throws IOException {
-        for (StoredBackup old : list(now).stream()
+    /**
+     * Deletes all but the newest backups of a kind. It goes by their number and never by their age, which a wrong clock
+     * would change. The two kinds count separately, so that a series of extra backups cannot displace the daily ones.
+     */
+    void prune(BackupSchedule schedule, boolean isExtra, Instant now) throws IOException {
+        List<StoredBackup> surplus = list(now).stream()
                 .filter(backup -> backup.isExtra() == isExtra)
-                .skip(keep)
-                .toList()) {
+                .filter(backup -> schedule.passphrase().isPresent() || isWithoutPassphrase(backup))
+                .skip(schedule.keep())
+                .toList();
+        for (StoredBackup old : surplus) {
             Files.delete(old.file());
         }
+    }
+
+    /** The others are from an earlier schedule, and may be the only copies of the keys. */
+    private static boolean isWithoutPassphrase(StoredBackup backup) {
+        BackupArchive archive = new BackupArchive(backup.file());
+        try {
+            return archive.isArchive() && !archive.hasKeys();
+        } catch (IOException e) {
+            LOG.warn("keeping {}, which cannot be read: {}", backup.file(), e.getMessage());
+            return false;
+        }
+    }
+
+    /** Returns how many more bytes backups may take; the directory exists. */
+    long room() {
+        return path.toFile().getUsableSpace() - reserve;
     }
 
     /** The name is always the same, so that the next attempt removes what a killed broker left. */
@@ -111,7 +145,7 @@ public record BackupDirectory(Path path, SiteId site, String broker, long reserv
         return new FilterOutputStream(Channels.newOutputStream(channel)) {
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
-                if (path.toFile().getUsableSpace() - length < reserve) {
+                if (room() < length) {
                     throw new IOException("the disk of " + path + " is too full: a backup must leave " + (reserve >> 20)
                             + " MiB free; free some space");
                 }

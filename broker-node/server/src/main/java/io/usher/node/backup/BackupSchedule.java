@@ -12,17 +12,18 @@ import java.util.Optional;
  * The site's settings for daily backups.
  *
  * @param keep how many daily backups each broker keeps, and how many extra ones
+ * @param passphrase without one, backups have no keys
  */
-public record BackupSchedule(LocalTime time, ZoneId zone, long keep, String passphrase) {
+public record BackupSchedule(LocalTime time, ZoneId zone, long keep, Optional<String> passphrase) {
 
     /** Returns the schedule in the values of its section; empty if backups are off. */
     public static Optional<BackupSchedule> of(ConfigValues values) {
-        return values.find(BackupSection.PASSPHRASE)
-                .map(secret -> new BackupSchedule(
+        return Optional.of(new BackupSchedule(
                         values.get(BackupSection.TIME),
                         values.get(BackupSection.TIME_ZONE),
                         values.get(BackupSection.KEEP),
-                        secret));
+                        values.find(BackupSection.PASSPHRASE)))
+                .filter(schedule -> values.get(BackupSection.ENABLED));
     }
 
     /** Returns the latest scheduled time that is not after now. Each day has one, even if the clocks change. */

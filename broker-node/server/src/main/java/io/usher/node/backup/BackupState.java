@@ -9,7 +9,6 @@ import java.util.Optional;
  * @param isRunning whether a backup has been requested or is being written
  * @param stored newest first
  * @param error why the latest attempt failed; empty after a success
- * @param includesKeys false on a manually configured machine, which saves only the state
  * @param omitted files that the gateway's configuration names and the broker cannot read
  */
 public record BackupState(
@@ -17,10 +16,19 @@ public record BackupState(
         boolean isRunning,
         List<StoredBackup> stored,
         Optional<String> error,
-        boolean includesKeys,
+        Keys keys,
         List<String> omitted) {
 
-    public static final BackupState NONE = new BackupState(false, false, List.of(), Optional.empty(), true, List.of());
+    public static final BackupState NONE =
+            new BackupState(false, false, List.of(), Optional.empty(), Keys.INCLUDED, List.of());
+
+    /** Whether new backups have the site's keys, or why not. */
+    public enum Keys {
+        INCLUDED,
+        NO_PASSPHRASE,
+        /** They are not where a restore would put them, so a passphrase would not help. */
+        MANUALLY_CONFIGURED
+    }
 
     public BackupState {
         stored = List.copyOf(stored);

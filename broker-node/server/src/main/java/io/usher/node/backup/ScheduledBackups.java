@@ -32,7 +32,7 @@ public final class ScheduledBackups {
         /** Returns the schedule; empty if backups are off. */
         Optional<BackupSchedule> schedule() throws IOException;
 
-        /** Returns a copy of the state. */
+        /** Returns a copy of the state, once the access record on the disk has its events. */
         StateImage image() throws IOException;
     }
 
@@ -48,6 +48,7 @@ public final class ScheduledBackups {
     private boolean isBusy;
     private boolean isRunning;
     private boolean isScheduled;
+    private boolean hasPassphrase = true;
     private boolean isCheckRequested;
     private boolean isBackupRequested;
     private List<StoredBackup> stored = List.of();
@@ -87,7 +88,7 @@ public final class ScheduledBackups {
     }
 
     public synchronized BackupState state() {
-        return new BackupState(isScheduled, isRunning, stored, error, writer.includesKeys(), omitted);
+        return new BackupState(isScheduled, isRunning, stored, error, writer.keysWith(hasPassphrase), omitted);
     }
 
     private synchronized void submit() {
@@ -107,6 +108,7 @@ public final class ScheduledBackups {
             Optional<BackupSchedule> schedule = mayBeOn ? site.schedule() : Optional.empty();
             synchronized (this) {
                 isScheduled = schedule.isPresent();
+                hasPassphrase = schedule.flatMap(BackupSchedule::passphrase).isPresent();
             }
             if (schedule.isPresent()) {
                 backUpIfDue(schedule.get(), isForced);
@@ -134,12 +136,12 @@ public final class ScheduledBackups {
             isRunning = true;
         }
         // On a full disk, a lower limit has to make room first. The limit is at least 1, so the latest stays.
-        writer.directory().prune(schedule.keep(), /* isExtra= */ false, now);
-        writer.directory().prune(schedule.keep(), /* isExtra= */ true, now);
+        writer.directory().prune(schedule, /* isExtra= */ false, now);
+        writer.directory().prune(schedule, /* isExtra= */ true, now);
         refresh();
         Path file = writer.write(site.image(), schedule.passphrase(), now, /* isExtra= */ hasDaily);
         LOG.info("saved and verified the backup {}", file);
-        writer.directory().prune(schedule.keep(), /* isExtra= */ hasDaily, now);
+        writer.directory().prune(schedule, /* isExtra= */ hasDaily, now);
         refresh();
     }
 

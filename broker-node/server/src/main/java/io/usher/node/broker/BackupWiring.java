@@ -3,10 +3,12 @@ package io.usher.node.broker;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.StateImage;
+import io.usher.node.accessrecord.AccessRecord;
 import io.usher.node.api.BackupGrpc;
 import io.usher.node.api.backup.BackupStarts;
 import io.usher.node.api.backup.BackupStatuses;
 import io.usher.node.api.call.Calls;
+import io.usher.node.backup.BackupArchive;
 import io.usher.node.backup.BackupDirectory;
 import io.usher.node.backup.BackupSchedule;
 import io.usher.node.backup.BackupWriter;
@@ -51,7 +53,10 @@ record BackupWiring(BrokerServices.Foundation parts, ScheduledBackups backups, E
                 DaemonThreads.named(parts.config().siteId() + "/backups"));
         open.addAll(worker::shutdownNow);
         ScheduledBackups backups = new ScheduledBackups(
-                new SiteSource(parts.replication(), store), writer(parts.config()), InstantSource.system(), worker);
+                new SiteSource(parts.replication(), store, parts.record()),
+                writer(parts.config()),
+                InstantSource.system(),
+                worker);
         Runnable tick = () -> parts.replication()
                 .read(Freshness.STALE, Deadline.after(TICK), BackupWiring::settings)
                 .thenAccept(found -> backups.tick(found.value()));
@@ -60,14 +65,16 @@ record BackupWiring(BrokerServices.Foundation parts, ScheduledBackups backups, E
     }
 
     private static Optional<?> settings(BrokerView view) {
-        return BackupStatuses.isScheduled(view) ? Optional.of(view.config().changed()) : Optional.empty();
+        return view.site().isPresent() && BackupStatuses.isScheduled(view)
+                ? Optional.of(view.config().changed())
+                : Optional.empty();
     }
 
     /** Like the access record, backups leave twice the space that a broker needs to start. */
     private static BackupWriter writer(ServerConfig config) {
         Path storage = config.storage().directory().toAbsolutePath().normalize();
         BackupDirectory directory = new BackupDirectory(
-                Path.of(storage + "-backups"),
+                BackupDirectory.placeFor(storage),
                 new SiteId(config.siteId()),
                 config.brokerId(),
                 2 * config.storage().minimumFreeBytes());
@@ -76,7 +83,7 @@ record BackupWiring(BrokerServices.Foundation parts, ScheduledBackups backups, E
                 .flatMap(certificates -> SiteFiles.around(storage, certificates.toAbsolutePath()))
                 .map(files -> new BrokerMachine(
                         config.brokerId(), config.api().listen(), config.api().advertise(), files));
-        return new BackupWriter(directory, machine, Passphrase.ITERATIONS);
+        return new BackupWriter(directory, BackupArchive.recordIn(storage), machine, Passphrase.ITERATIONS);
     }
 
     /** Saves the state into the storage directory, the one place that every broker can write to. */
@@ -115,7 +122,8 @@ record BackupWiring(BrokerServices.Foundation parts, ScheduledBackups backups, E
                 .toList();
     }
 
-    private record SiteSource(ReplicatedBroker broker, ConfigStore store) implements ScheduledBackups.Source {
+    private record SiteSource(ReplicatedBroker broker, ConfigStore store, AccessRecord record)
+            implements ScheduledBackups.Source {
         @Override
         public Optional<BackupSchedule> schedule() throws IOException {
             return BackupSchedule.of(await(store.read(BackupSection.SECTION, Freshness.LINEARIZABLE)));
@@ -123,8 +131,11 @@ record BackupWiring(BrokerServices.Foundation parts, ScheduledBackups backups, E
 
         @Override
         public StateImage image() throws IOException {
-            return await(broker.read(Freshness.LINEARIZABLE, Deadline.after(READ_TIMEOUT), BrokerView::image))
+            StateImage image = await(
+                            broker.read(Freshness.LINEARIZABLE, Deadline.after(READ_TIMEOUT), BrokerView::image))
                     .value();
+            record.save();
+            return image;
         }
 
         private static <T> T await(CompletionStage<T> read) throws IOException {

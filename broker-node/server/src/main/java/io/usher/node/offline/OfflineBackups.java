@@ -54,6 +54,7 @@ public final class OfflineBackups {
                 image.asNewSite(site, origin.beginning(image.applied().index()));
         ReplicationSettings settings = ServerSettings.of(config).replication();
         StorageDirectory.restore(settings.group(), settings.storage(), origin, begin);
+        new BackupArchive(file).restoreRecord(config.storage().directory());
         return SiteBackup.of(site, begin, Files.size(file));
     }
 

@@ -19,6 +19,7 @@ import io.usher.node.config.Address;
 import io.usher.node.http.BackupMetrics;
 import io.usher.node.offline.OfflineBackups;
 import io.usher.node.pki.Passphrase;
+import io.usher.node.siteconfig.ConfigValues;
 import io.usher.proto.v1.BrokerStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ class ScheduledBackupsTest implements ScheduledBackups.Source {
     private Path root;
 
     private Instant now = Instant.parse("2026-03-27T12:00:00Z");
-    private String passphrase = "correct horse battery staple";
+    private Optional<String> passphrase = Optional.of("correct horse battery staple");
     private int keep = 2;
     private Executor worker = Runnable::run;
     private Path directory = Path.of("");
@@ -90,7 +91,8 @@ class ScheduledBackupsTest implements ScheduledBackups.Source {
         Optional<BrokerMachine> machine = SiteFiles.around(
                         root.resolve("var/lib/usher"), root.resolve("var/lib/usher-tls"))
                 .map(files -> new BrokerMachine("m1", api, api, files));
-        BackupWriter writer = new BackupWriter(new BackupDirectory(directory, SITE, "m1", reserve), machine, 1);
+        BackupWriter writer = new BackupWriter(
+                new BackupDirectory(directory, SITE, "m1", reserve), BackupArchive.recordIn(root), machine, 1);
         ScheduledBackups backups = new ScheduledBackups(this, writer, () -> now, task -> worker.execute(task));
         backups.tick(schedule());
         return backups;
@@ -158,7 +160,7 @@ class ScheduledBackupsTest implements ScheduledBackups.Source {
     @Test
     void backsUpAgainAfterANewPassphraseANewKeyOrDamage() throws IOException {
         ScheduledBackups backups = startBroker(0);
-        passphrase = "another long passphrase";
+        passphrase = Optional.of("another long passphrase");
         elapse(backups, Duration.ofHours(1));
         write("var/lib/usher-tls/ca.key", "rotated");
         elapse(backups, Duration.ofHours(1));
@@ -166,7 +168,8 @@ class ScheduledBackupsTest implements ScheduledBackups.Source {
 
         Files.writeString(latest(backups), "damaged");
 
-        SavedMachine saved = SavedMachine.in(new BackupArchive(latest(startBroker(0))), new Passphrase(passphrase))
+        SavedMachine saved = SavedMachine.in(
+                        new BackupArchive(latest(startBroker(0))), new Passphrase(passphrase.orElseThrow()))
                 .orElseThrow();
         assertThat(saved.files().stream().flatMap(file -> file.content().stream()))
                 .extracting(ByteString::toStringUtf8)
@@ -195,14 +198,65 @@ class ScheduledBackupsTest implements ScheduledBackups.Source {
 
         ScheduledBackups backups = startBroker(0);
 
-        assertThat(backups.state().includesKeys()).isFalse();
+        assertThat(backups.state().keys()).isEqualTo(BackupState.Keys.MANUALLY_CONFIGURED);
+        assertThat(warnings(backups.state())).isEmpty();
         assertThat(OfflineBackups.inspect(latest(backups)).site()).isEqualTo("bremen");
+    }
+
+    @Test
+    void aSiteThatHasSetNothingSavesItsStateDailyAndAsksForAPassphrase() throws IOException {
+        passphrase = BackupSchedule.of(ConfigValues.NONE).orElseThrow().passphrase();
+        ScheduledBackups backups = startBroker(0);
+        elapse(backups, Duration.ofDays(3));
+
+        assertThat(files()).containsExactly("0329T0130", "0330T0030");
+        assertThat(OfflineBackups.inspect(latest(backups)).site()).isEqualTo("bremen");
+        assertThat(new BackupArchive(latest(backups)).hasKeys()).isFalse();
+        assertThat(warnings(backups.state())).contains("backups lack the site's keys");
+
+        passphrase = Optional.of("correct horse battery staple");
+        elapse(backups, Duration.ofHours(1));
+
+        assertThat(new BackupArchive(latest(backups)).hasKeys()).isTrue();
+        assertThat(warnings(backups.state())).isEmpty();
+    }
+
+    @Test
+    void backupsWithoutAPassphraseDisplaceNoneOfAnEarlierSchedule() throws IOException {
+        elapse(startBroker(0), Duration.ofDays(1));
+        write("backups/bremen_m1_20260101T000000Z.backup", "the state alone, as 1.0.0 saved it");
+        passphrase = Optional.empty();
+        keep = 1;
+
+        elapse(startBroker(0), Duration.ofDays(3));
+
+        assertThat(files()).containsExactly("0101T0000", "0327T1200", "0328T0130", "0331T0030");
+    }
+
+    @Test
+    void aClockThatIsYearsAheadCostsOneBackupAsAnyDayDoes() throws IOException {
+        keep = 4;
+        elapse(startBroker(0), Duration.ofDays(3));
+        now = now.plus(Duration.ofDays(3_650));
+
+        startBroker(0);
+
+        assertThat(files()).hasSize(4).contains("0328T0130", "0329T0130", "0330T0030");
+    }
+
+    @Test
+    void backupsGoIntoTheStorageDirectoryOnlyIfThereIsNoPlaceBesideIt() {
+        assertThat(BackupDirectory.placeFor(root.resolve("data"))).isEqualTo(root.resolve("data-backups"));
+        // Not writable for root either.
+        Path confined = root.resolve("missing/data");
+        assertThat(BackupDirectory.placeFor(confined)).isEqualTo(confined.resolve("backups"));
     }
 
     @Test
     void warnsOfOldMissingSingleAndIncompleteBackups() throws IOException {
         BackupState good = startBroker(0).state();
-        BackupState none = new BackupState(true, false, List.of(), Optional.empty(), true, List.of());
+        BackupState none =
+                new BackupState(true, false, List.of(), Optional.empty(), BackupState.Keys.INCLUDED, List.of());
         assertThat(warnings(good)).isEmpty();
         assertThat(warnings(good, good)).isEmpty();
         assertThat(warnings(good, none)).contains("broker m2 has no backup", "only broker m1 reports");

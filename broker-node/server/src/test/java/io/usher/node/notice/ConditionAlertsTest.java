@@ -42,6 +42,17 @@ class ConditionAlertsTest {
     }
 
     @Test
+    void backupsThatAreOffOrFailAreSent() {
+        run(
+                310,
+                true,
+                listed(ConditionType.BACKUPS_NOT_SCHEDULED, "off"),
+                listed(ConditionType.BACKUP_FAILING, "full"));
+
+        assertThat(sent).containsExactly("300 Problem in site bremen: full", "300 Problem in site bremen: off");
+    }
+
+    @Test
     void aSecondaryOrASiteThatHasNotOptedInSendsNothing() {
         run(600, false, DIRECTORY);
         assertThat(sent).isEmpty();

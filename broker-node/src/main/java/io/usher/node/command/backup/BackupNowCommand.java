@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
         name = "now",
         description = {
             "Have every broker take a backup now, and wait for the results.",
-            "Backups must be scheduled. These extra backups do not displace the daily ones."
+            "These extra backups do not displace the daily ones."
         },
         footer = "  usher backup now")
 public final class BackupNowCommand extends ClientCommand {

@@ -8,16 +8,21 @@ import io.usher.node.cli.option.ChangeCommand;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
+import io.usher.node.cli.siteconfig.ServedConfig;
 import io.usher.node.siteconfig.ConfigKey;
 import io.usher.node.siteconfig.section.BackupSection;
-import io.usher.proto.v1.BackupStatus;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
+import io.usher.proto.v1.SiteConfigSetting;
 import io.usher.proto.v1.SiteConfigValue;
 import io.usher.proto.v1.UpdateSiteConfigRequest;
 import io.usher.proto.v1.UpdateSiteConfigResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,7 +32,7 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "schedule",
         description = {
-            "Have every broker take a backup each day, and the first one now.",
+            "Change the passphrase or the time of the daily backups, or turn them off or on.",
             "Each broker writes to /var/lib/usher-backups on its machine. One file and the passphrase are enough for"
                     + " 'usher site restore'. Options that you leave out keep their values."
         },
@@ -37,7 +42,7 @@ public final class BackupScheduleCommand extends ChangeCommand {
     @Option(
             names = PassphraseOption.NAME,
             paramLabel = "FILE",
-            description = "File with a passphrase of at least 16 characters. Default: ask the first time.")
+            description = "File with a passphrase of at least 16 characters. Default: ask if the site has none.")
     private Optional<Path> passphraseFile = Optional.empty();
 
     @Option(names = "--time", paramLabel = "HH:MM", description = "Time of day. Initially 02:30.")
@@ -49,7 +54,7 @@ public final class BackupScheduleCommand extends ChangeCommand {
     @Option(names = "--keep", paramLabel = "N", description = "Daily backups that each broker keeps. Initially 7.")
     private Optional<String> keep = Optional.empty();
 
-    @Option(names = "--off", description = "Remove the schedule and its passphrase. Existing backups stay.")
+    @Option(names = "--off", description = "Turn backups off, and remove their settings. Existing backups stay.")
     private boolean isOff;
 
     @Override
@@ -64,7 +69,10 @@ public final class BackupScheduleCommand extends ChangeCommand {
         }
         BrokerBackups backups = new BrokerBackups(this, broker, printer);
         Optional<String> passphrase = passphraseFile.map(PassphraseOption::text);
-        if (passphrase.isEmpty() && !BrokerBackups.any(backups.status(), BackupStatus::getScheduled)) {
+        Map<String, Boolean> isSet = served(broker);
+        if (passphrase.isEmpty()
+                && !isSet.getOrDefault(BackupSection.PASSPHRASE.name(), false)
+                && surroundings().terminal().isInteractive()) {
             passphrase = Optional.of(askForPassphrase());
         }
         List<SiteConfigValue> changes = Stream.of(
@@ -73,7 +81,10 @@ public final class BackupScheduleCommand extends ChangeCommand {
                         value(BackupSection.TIME_ZONE, zone),
                         value(BackupSection.KEEP, keep))
                 .filter(value -> value.getValuesCount() > 0)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (isSet.getOrDefault(BackupSection.ENABLED.name(), false)) {
+            changes.add(value(BackupSection.ENABLED, Optional.empty()));
+        }
         if (!changes.isEmpty()) {
             update(broker, changes);
         }
@@ -93,24 +104,31 @@ public final class BackupScheduleCommand extends ChangeCommand {
         if (Stream.of(passphraseFile, time, zone, keep).anyMatch(Optional::isPresent)) {
             throw new ParameterException(spec().commandLine(), "--off cannot be combined with a schedule's options");
         }
-        List<SiteConfigValue> unset = BackupSection.SECTION.keys().stream()
-                .map(key -> value(key, Optional.empty()))
+        // A broker of 1.0.0 does not know the switch, and stops when the passphrase is gone.
+        Set<String> known = served(broker).keySet();
+        List<SiteConfigValue> off = BackupSection.SECTION.keys().stream()
+                .filter(key -> known.contains(key.name()))
+                .map(key -> value(key, key.equals(BackupSection.ENABLED) ? Optional.of("false") : Optional.empty()))
                 .toList();
-        printer.removed(update(broker, unset), BackupSection.SECTION.id());
+        printer.removed(update(broker, off), BackupSection.SECTION.id());
         printer.summary(ChangeVerb.REMOVE, "the backup schedule");
         return ExitCode.DONE;
+    }
+
+    /** Returns the keys that the broker knows, each with whether it is set. */
+    private static Map<String, Boolean> served(BrokerClient broker) {
+        return ServedConfig.read(broker).settings().stream()
+                .collect(Collectors.toMap(SiteConfigSetting::getKey, SiteConfigSetting::getIsSet));
     }
 
     /** Asks twice, since a typing error would show only when the site is lost. */
     private String askForPassphrase() {
         Terminal terminal = surroundings().terminal();
-        Optional<String> first = terminal.isInteractive()
-                ? terminal.asksForSecret("Passphrase for the backups (at least 16 characters):")
-                : Optional.empty();
+        Optional<String> first = terminal.asksForSecret("Passphrase for the backups (at least 16 characters):");
         if (first.isEmpty() || !first.equals(terminal.asksForSecret("Repeat the passphrase:"))) {
             throw new CommandFailedException(
                     ExitCode.USAGE,
-                    "backups were not scheduled",
+                    "the schedule was not changed",
                     first.isEmpty() ? "the passphrase is missing" : "the two passphrases differ",
                     "give " + PassphraseOption.NAME + ", or type it twice at a terminal");
         }

@@ -40,10 +40,7 @@ record BrokerBackups(ClientCommand command, BrokerClient broker, Printer printer
         if (!any(
                 status, backups -> backups.getScheduled() || !backups.getError().isEmpty())) {
             throw new CommandFailedException(
-                    ExitCode.CONFLICT,
-                    "no backup was taken",
-                    "backups are not scheduled, so the brokers have no passphrase",
-                    "run 'usher backup schedule'");
+                    ExitCode.CONFLICT, "no backup was taken", "backups are turned off", "run 'usher backup schedule'");
         }
         print(status);
         status.getBrokersList().stream()
@@ -80,7 +77,9 @@ record BrokerBackups(ClientCommand command, BrokerClient broker, Printer printer
         for (BrokerStatus one : status.getBrokersList()) {
             BackupStatus backups = one.getBackups();
             String warning = "warning: the backups of " + one.getBroker() + " lack ";
-            if (backups.getScheduled() && !backups.getIncludesKeys()) {
+            if (backups.getLacksPassphrase()) {
+                command.printNote(warning + "the site's keys; set a passphrase with 'usher backup schedule'");
+            } else if (backups.getScheduled() && !backups.getIncludesKeys()) {
                 command.printNote(warning + "the site's keys, because it was configured manually; copy those yourself");
             } else if (backups.getScheduled() && backups.getOmittedFilesCount() > 0) {
                 command.printNote(

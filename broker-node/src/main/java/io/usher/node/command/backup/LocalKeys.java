@@ -1,5 +1,6 @@
 package io.usher.node.command.backup;
 
+import io.usher.node.accessrecord.RecordCopy;
 import io.usher.node.backup.BackupArchive;
 import io.usher.node.backup.SavedMachine;
 import io.usher.node.backup.SiteFiles;
@@ -93,6 +94,11 @@ public final class LocalKeys {
                     "run the command without --server and --site");
         }
         return read().encrypt(state, passphrase, Passphrase.ITERATIONS);
+    }
+
+    /** Returns the access record of the broker that has these keys. */
+    public RecordCopy record() {
+        return BackupArchive.recordIn(folders.storage());
     }
 
     SavedMachine read() {

@@ -85,7 +85,7 @@ public final class PassphraseOption {
             throw new CommandFailedException(
                     ExitCode.FAILED,
                     backup.file() + " does not include the site's keys",
-                    "it was saved without " + NAME,
+                    "it was saved without a passphrase",
                     "use another backup, or 'usher backup restore' on a machine that has the keys");
         }
     }

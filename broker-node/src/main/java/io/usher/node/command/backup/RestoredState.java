@@ -1,5 +1,6 @@
 package io.usher.node.command.backup;
 
+import io.usher.node.backup.BackupArchive;
 import io.usher.node.backup.SavedFile;
 import io.usher.node.backup.SavedMachine;
 import io.usher.node.backup.SiteFiles;
@@ -44,7 +45,9 @@ record RestoredState(MachineFolders folders, Path backup, SavedMachine saved, in
         List<SavedFile> factorKeys = saved.filesBelow(folders.root(), new SiteFiles(folders.root()).factorKeys());
         try {
             new ServiceDirectory(folders.storage()).requireNoLinks();
-            if (!Files.exists(folders.storage().resolve("identity"))) {
+            if (Files.exists(folders.storage().resolve("identity"))) {
+                new BackupArchive(backup).restoreRecord(folders.storage());
+            } else {
                 OfflineBackups.restore(backup, attempt, config);
             }
             for (SavedFile key : factorKeys) {

@@ -64,9 +64,9 @@ public final class BackupCommand extends CommandGroup {
             name = "save",
             description = {
                 "Write a backup of the site to a file. Any broker can send it, and the site keeps working meanwhile.",
-                "With --passphrase-file it includes the site's keys, so that 'usher site restore' can bring the site"
-                        + " back on a bare machine. Otherwise it contains the names of users, but no passwords and"
-                        + " no private keys."
+                "With --passphrase-file it includes the site's keys and the access record, so that 'usher site"
+                        + " restore' can bring the site back on a bare machine. Otherwise it contains the names of"
+                        + " users, but no passwords and no private keys."
             },
             footer = {
                 "  usher backup save monday.backup --passphrase-file /etc/usher/backup-passphrase",

@@ -1,6 +1,7 @@
 package io.usher.node.command.local;
 
 import io.usher.client.WatchCall;
+import io.usher.node.accessrecord.RecordCopy;
 import io.usher.node.backup.BackupArchive;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
@@ -150,7 +151,11 @@ final class BackupFile {
         BackupArchive state = new BackupArchive(unfinished);
         byte[] encrypted = local.encryptFor(state, site);
         try (FileChannel out = create(unfinishedWithKeys)) {
-            state.copyWithKeys(encrypted, new BufferedOutputStream(Channels.newOutputStream(out)));
+            state.copyWith(
+                    Optional.of(encrypted),
+                    local.record(),
+                    RecordCopy.MAX_BYTES,
+                    new BufferedOutputStream(Channels.newOutputStream(out)));
             out.force(true);
         }
         BackupArchive written = new BackupArchive(unfinishedWithKeys);
@@ -158,6 +163,7 @@ final class BackupFile {
                 || !Arrays.equals(written.stateSha256(), state.stateSha256())) {
             throw new IOException("the file differs from what was written to it");
         }
+        written.verifyRecord();
         return unfinishedWithKeys;
     }
 

@@ -1,6 +1,7 @@
 package io.usher.node.command.local;
 
 import com.google.protobuf.util.Timestamps;
+import io.usher.node.backup.BackupArchive;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.offline.OfflineBackups;
 import io.usher.node.offline.SiteBackup;
@@ -31,7 +32,9 @@ public interface Backups {
         return new Backups() {
             @Override
             public Backup inspect(Path file) throws IOException {
-                return message(OfflineBackups.inspect(file));
+                SiteBackup state = OfflineBackups.inspect(file);
+                new BackupArchive(file).verifyRecord();
+                return message(state);
             }
 
             @Override

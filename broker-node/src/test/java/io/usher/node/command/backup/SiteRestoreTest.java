@@ -11,6 +11,7 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
+import io.usher.node.accessrecord.RecordCopy;
 import io.usher.node.backup.BackupArchive;
 import io.usher.node.broker.KeptFiles;
 import io.usher.node.cli.ExitCode;
@@ -283,7 +284,8 @@ class SiteRestoreTest {
 
     private void write(BackupArchive state, byte[] encryptedKeys) throws IOException {
         try (OutputStream out = Files.newOutputStream(backup())) {
-            state.copyWithKeys(encryptedKeys, out);
+            state.copyWith(
+                    Optional.of(encryptedKeys), BackupArchive.recordIn(folders().storage()), RecordCopy.MAX_BYTES, out);
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The schedule of backups. They are on while the section is set. */
+/** The schedule of backups. They are on unless they were turned off, so no site has to set anything. */
 public final class BackupSection implements ConfigSection {
     public static final BackupSection SECTION = new BackupSection();
 
@@ -26,8 +26,8 @@ public final class BackupSection implements ConfigSection {
     public static final ConfigKey<String> PASSPHRASE = ConfigKey.text(
                     "Passphrase",
                     "backups.passphrase",
-                    "At least 16 characters. Keep a copy outside the site: a restore needs it,",
-                    "and it is never shown again.")
+                    "At least 16 characters. Without one, backups lack the site's keys. Keep a copy outside the site:",
+                    "a restore needs it, and it is never shown again.")
             .secret();
     public static final ConfigKey<LocalTime> TIME = ConfigKey.of(
                     "Time",
@@ -51,6 +51,10 @@ public final class BackupSection implements ConfigSection {
                     OptionTypes.number(1, 366),
                     7L,
                     "How many daily backups each broker keeps. It keeps as many extra ones."));
+
+    public static final ConfigKey<Boolean> ENABLED = ConfigKey.of(
+            "Take backups",
+            Option.withDefault("backups.enabled", OptionTypes.BOOLEAN, true, "Whether the brokers take backups."));
 
     private BackupSection() {}
 
@@ -87,12 +91,12 @@ public final class BackupSection implements ConfigSection {
 
     @Override
     public List<ConfigKey<?>> keys() {
-        return List.of(PASSPHRASE, TIME, TIME_ZONE, KEEP);
+        return List.of(PASSPHRASE, TIME, TIME_ZONE, KEEP, ENABLED);
     }
 
     @Override
     public void check(ConfigValues values, ConfigProblems problems) {
-        if (new Passphrase(values.find(PASSPHRASE).orElse("")).length() < SHORTEST_PASSPHRASE) {
+        if (values.isSet(PASSPHRASE) && new Passphrase(values.get(PASSPHRASE)).length() < SHORTEST_PASSPHRASE) {
             problems.add(PASSPHRASE, "needs at least " + SHORTEST_PASSPHRASE + " characters");
         }
     }

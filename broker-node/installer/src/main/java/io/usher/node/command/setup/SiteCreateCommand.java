@@ -1,5 +1,6 @@
 package io.usher.node.command.setup;
 
+import com.google.common.base.Suppliers;
 import com.google.protobuf.util.Timestamps;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.client.NewJoinToken;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,8 +31,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Create a site with this machine as its first broker.",
             "It sets up the CA, certificates, configuration, service, and a gateway with the portal, then prints"
-                    + " the commands that add more brokers, hosts and users. Run it as root. If it fails or is"
-                    + " interrupted, it is safe to run again."
+                    + " the passphrase of the daily backups, once, and the commands that add more brokers, hosts and"
+                    + " users. Run it as root. If it fails or is interrupted, it is safe to run again."
         },
         footer = {
             "  usher site create bremen --virtual-ip 10.0.0.100",
@@ -70,6 +72,9 @@ public final class SiteCreateCommand extends SetupCommand {
     @Mixin
     private TrustedPortalSetup portal;
 
+    private final Supplier<BackupPassphrase> passphrase =
+            Suppliers.memoize(() -> new BackupPassphrase(new LocalBroker(folders())));
+
     @Override
     protected SetupPlan plan() {
         MachineFolders folders = folders();
@@ -97,6 +102,8 @@ public final class SiteCreateCommand extends SetupCommand {
         steps.add(new CreatedPool(broker, pool));
         steps.addAll(portal.besideBroker(this, id, List.of(api)));
         virtualIp.map(this::virtualIpStep).ifPresent(steps::add);
+        // Last, so that no step can fail between setting it and printing it.
+        steps.add(passphrase.get());
         return new SetupPlan(steps);
     }
 
@@ -115,6 +122,8 @@ public final class SiteCreateCommand extends SetupCommand {
 
     @Override
     protected void finish(PrintWriter out) {
+        out.println();
+        passphrase.get().report(out);
         out.println();
         out.println("Site " + site + " created. Install the package on the machines below and run these commands.");
         out.println("The broker token expires in an hour, the others in a day; 'usher token create' creates new ones.");

@@ -5,6 +5,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.backup.BackupState;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.configstore.ConfigStore;
 import io.usher.node.siteconfig.section.BackupSection;
 import io.usher.proto.v1.BackupStatus;
 import io.usher.proto.v1.BrokerStatus;
@@ -20,6 +21,9 @@ public final class BackupStatuses {
     /** A day has up to 25 hours. */
     private static final Duration MAX_AGE = Duration.ofHours(26);
 
+    /** For so long after its start, a broker may still be writing its first backup. */
+    private static final Duration FIRST_BACKUP = Duration.ofMinutes(5);
+
     private BackupStatuses() {}
 
     /** Returns the status of one broker. */
@@ -29,7 +33,8 @@ public final class BackupStatuses {
                 .setRunning(state.isRunning())
                 .setCount(state.stored().size())
                 .setError(state.error().orElse(""))
-                .setIncludesKeys(state.includesKeys())
+                .setIncludesKeys(state.keys() == BackupState.Keys.INCLUDED)
+                .setLacksPassphrase(state.isScheduled() && state.keys() == BackupState.Keys.NO_PASSPHRASE)
                 .addAllOmittedFiles(state.omitted());
         state.latest()
                 .ifPresent(latest -> status.setLatestFile(latest.file().toString())
@@ -39,10 +44,9 @@ public final class BackupStatuses {
         return status.build();
     }
 
-    /** Warns of a site without a schedule. One without roles is a demo, which listens on loopback only. */
+    /** Warns of a site whose backups were turned off. */
     public static List<String> warnings(BrokerView view) {
-        boolean isMissing = !view.roles().grants().isEmpty() && !isScheduled(view);
-        return isMissing ? List.of("backups are not scheduled; run 'usher backup schedule'") : List.of();
+        return isScheduled(view) ? List.of() : List.of("backups are not scheduled; run 'usher backup schedule'");
     }
 
     /** Returns the problems with the backups of the brokers that answered. */
@@ -51,7 +55,7 @@ public final class BackupStatuses {
         List<String> holders = new ArrayList<>();
         for (BrokerStatus broker : brokers) {
             BackupStatus backups = broker.getBackups();
-            if (backups.getScheduled()) {
+            if (backups.getScheduled() && !isTakingItsFirst(broker)) {
                 problem("broker " + broker.getBroker(), backups)
                         .ifPresent(text ->
                                 found.add(ConditionType.BACKUP_FAILING.of("brokers/" + broker.getBroker(), text)));
@@ -59,6 +63,10 @@ public final class BackupStatuses {
                     holders.add(broker.getBroker());
                 }
             }
+        }
+        if (brokers.stream().anyMatch(broker -> broker.getBackups().getLacksPassphrase())) {
+            found.add(ConditionType.BACKUP_FAILING.of("backups lack the site's keys, because it has no passphrase for"
+                    + " them; run 'usher backup schedule'"));
         }
         if (holders.size() == 1
                 && brokers.size() > 1
@@ -69,9 +77,17 @@ public final class BackupStatuses {
         return found;
     }
 
-    /** Whether the site's configuration schedules backups. */
+    private static boolean isTakingItsFirst(BrokerStatus broker) {
+        BackupStatus backups = broker.getBackups();
+        return backups.getRunning()
+                && backups.getCount() == 0
+                && backups.getError().isEmpty()
+                && broker.getUptime().getSeconds() < FIRST_BACKUP.toSeconds();
+    }
+
+    /** Whether the site has backups, as it does unless they were turned off. */
     public static boolean isScheduled(BrokerView view) {
-        return view.config().find(BackupSection.PASSPHRASE.name()).isPresent();
+        return ConfigStore.withoutSecrets(view, BackupSection.SECTION).get(BackupSection.ENABLED);
     }
 
     private static Optional<String> problem(String broker, BackupStatus backups) {

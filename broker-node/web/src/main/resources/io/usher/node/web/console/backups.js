@@ -2,7 +2,7 @@
 import { chosen } from "./address.js";
 import { Failure, stream } from "./api.js";
 import { may } from "./caller.js";
-import { editSection, isConfigured, readSection, removeSection } from "./config-form.js";
+import { editSection, readSection, removeSection } from "./config-form.js";
 import { Objection, copyable, offer } from "./dialog.js";
 import { bdi, card, element, heading, remark, state, table } from "./dom.js";
 import { withMenu } from "./menu.js";
@@ -22,6 +22,7 @@ import { clock, count, many, sentence } from "./words.js";
  */
 
 const PASSPHRASE = "backups.passphrase";
+const ENABLED = "backups.enabled";
 
 /** @type {{ head: string, kind?: string, cell: (broker: Broker) => unknown }[]} */
 const COLUMNS = [
@@ -53,7 +54,7 @@ export function show({ section }, { status }, choice, redraw) {
     card("Scheduled backups", summary(section),
       table("Backups by broker", COLUMNS, status.brokers, (/** @type {Broker} */ { broker }) => broker),
       remark("These files cannot be downloaded here. Copy them from a broker to a machine outside the site, and keep "
-        + "them apart from the passphrase. No backup has users' files or the access record.")),
+        + "them apart from the passphrase. They include the access record, but not users' files.")),
     restoreCard(),
     card("Download the site's state",
       element("p", null, "The file has pools, hosts, resources, sessions, roles, settings and the audit log, with the "
@@ -69,19 +70,41 @@ export function show({ section }, { status }, choice, redraw) {
 }
 
 /** @param {Section} section */
+function isOff({ settings }) {
+  return settings.some(({ key, values }) => key === ENABLED && values[0] === "false");
+}
+
+/** @param {Section} section */
+function hasPassphrase({ settings }) {
+  return settings.some(({ key, isSet }) => key === PASSPHRASE && isSet);
+}
+
+/** @param {Section} section */
 function buttons(section) {
-  if (!isConfigured(section)) {
+  if (isOff(section)) {
     const values = { "backups.time-zone": Intl.DateTimeFormat().resolvedOptions().timeZone };
     return offer("Schedule backups", schedule(section, "Schedule backups", values), "primary");
   }
   return withMenu([
     offer("Back up now", backUpNow(), "primary"),
     offer("Change schedule", schedule(section, "Change schedule", {})),
-    offer("Turn off", {
-      ...removeSection(section), title: "Turn off backups", verb: "Turn off", done: "Backups are off.",
-      about: "Removes the schedule and its passphrase. Existing backups stay, and still need that passphrase."
-    })
+    offer("Turn off", turnOff(section))
   ], 2);
+}
+
+/** @param {Section} section */
+function turnOff(section) {
+  const change = removeSection(section);
+  return {
+    ...change, title: "Turn off backups", verb: "Turn off", done: "Backups are off.",
+    about: "Removes the schedule and its passphrase. Existing backups stay, and still need that passphrase.",
+    request: (/** @type {Values} */ values) => {
+      const request = change.request(values);
+      const others = request.changes.filter(({ key }) => key !== ENABLED);
+      return { ...request, changes: [...others, { key: ENABLED, values: ["false"] }] };
+    },
+    command: () => ["backup", "schedule", "--off"]
+  };
 }
 
 /**
@@ -91,20 +114,24 @@ function buttons(section) {
  * @param {Values} proposed
  */
 function schedule(section, title, proposed) {
-  const change = editSection(section, { title, values: proposed });
+  const change = editSection({ ...section, settings: section.settings.filter(({ key }) => key !== ENABLED) },
+    { title, values: proposed });
   const repeated = {
     name: "repeated", label: "Repeat the passphrase", kind: "password",
-    when: (/** @type {Values} */ values) => !isConfigured(section) || values[PASSPHRASE]
+    when: (/** @type {Values} */ values) => values[PASSPHRASE]
   };
   const [passphrase, ...others] = change.fields.filter(({ name }) => name !== `${PASSPHRASE}:remove`);
+  const unset = isOff(section) ? [ENABLED] : [];
   return {
-    ...change, fields: [{ ...passphrase, isOptional: isConfigured(section) }, repeated, ...others],
-    request: (/** @type {Values} */ values) => {
+    ...change, fields: [{ ...passphrase, isOptional: true }, repeated, ...others],
+    request: async (/** @type {Values} */ values) => {
       if (values[PASSPHRASE] && values[PASSPHRASE] !== values.repeated) {
         throw new Objection("the two passphrases differ");
       }
-      return change.request(values);
-    }
+      const request = await change.request(values);
+      return { ...request, changes: [...request.changes, ...unset.map((key) => ({ key }))] };
+    },
+    command: (/** @type {Values} */ values) => [...change.command(values), ...unset.flatMap((key) => ["--unset", key])]
   };
 }
 
@@ -120,13 +147,14 @@ export function backUpNow() {
 
 /** @param {Section | undefined} section */
 function summary(section) {
-  if (!section || !isConfigured(section)) {
+  if (!section || isOff(section)) {
     return element("p", null, state("warning", "Backups are not scheduled."));
   }
   const set = Object.fromEntries(section.settings.map(
     ({ key, values, defaultValues }) => [key, values[0] ?? defaultValues[0]]));
   return element("p", null, `Every day at ${set["backups.time"]} (${set["backups.time-zone"]}). `
-    + `Each broker keeps ${many(Number(set["backups.keep"]), "daily backup")}, and as many extra ones.`);
+    + `Each broker keeps ${many(Number(set["backups.keep"]), "daily backup")}, and as many extra ones. `,
+  !hasPassphrase(section) && state("warning", "They lack the site's keys: set a passphrase under “Change schedule”."));
 }
 
 /** @param {Broker} broker */
@@ -146,7 +174,7 @@ function condition({ error, backups }) {
   if (backups.overdue || backups.count === 0) {
     return state("bad", "Overdue");
   }
-  const lacking = backups.includesKeys ? backups.omittedFiles.join(", ") : "the keys of this manually configured site";
+  const lacking = backups.includesKeys ? backups.omittedFiles.join(", ") : "the site's keys";
   return lacking ? state("warning", `Verified, but without ${lacking}`) : state("good", "Verified");
 }
 

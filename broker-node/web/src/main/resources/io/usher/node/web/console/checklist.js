@@ -10,7 +10,7 @@ import { editSecondFactor, setAddress } from "./site-forms.js";
 
 /**
  * @typedef {{ siteId: string, hasQuorum: boolean, featureLevel: number, sharedAddress: import("./settings.js").Address,
- *   brokers: { backups: { scheduled: boolean, count: number } }[] }} Status
+ *   brokers: { backups: { scheduled: boolean, count: number, lacksPassphrase: boolean } }[] }} Status
  */
 /**
  * @typedef {{ sections: import("./config-form.js").Section[], securitySettings: { secondFactorRequired: boolean },
@@ -50,7 +50,7 @@ export function progress({ sections, securitySettings, gateways }, { sharedAddre
     directory: sections.some((section) => ["sign-in.directory", "sign-in.oidc"].includes(section.id)
       && (isConfigured(section) || section.machines.length > 0)),
     secondFactor: securitySettings.secondFactorRequired,
-    backup: brokers.some(({ backups }) => backups.scheduled && backups.count > 0)
+    backup: brokers.some(({ backups }) => backups.scheduled && backups.count > 0 && !backups.lacksPassphrase)
   };
 }
 
@@ -92,7 +92,7 @@ function steps(setup, status) {
       offer("Set up a second factor",
         { ...editSecondFactor(setup.securitySettings), title: "Set up a second factor" })),
     step("Backup", done.backup, "Be able to restore the whole site.",
-      element("a", { href: link({ view: "backups" }) }, "Schedule backups"))
+      element("a", { href: link({ view: "backups" }) }, "Set a backup passphrase"))
   ];
 }
 
