@@ -1,5 +1,4 @@
 // The change of a pool's power settings. See dialog.js and form.js.
-import { ask } from "./api.js";
 import { declared } from "./declared.js";
 import { Objection } from "./dialog.js";
 import { update } from "./form.js";
@@ -18,6 +17,7 @@ import { id, many } from "./words.js";
  * @property {string} timeZone
  * @property {number} startTimeout
  * @property {boolean} resetAfterLogOff
+ * @property {boolean} disposableHomes
  * @property {boolean} stopAgentless
  * @property {string} template
  * @property {number} maxMachines
@@ -49,7 +49,9 @@ export const POWER_SETTINGS = declared("Pool", {
   },
   timeZone: { when, placeholder: "UTC", hint: "Such as Europe/Berlin." },
   startTimeout: { hint: "A host that is not up after this time has failed to start." },
-  resetAfterLogOff: {}, stopAgentless: {}
+  resetAfterLogOff: {},
+  disposableHomes: { hint: "Lets the pool delete or reset machines with users' files on them. Users are told." },
+  stopAgentless: {}
 });
 
 /** @param {Pool} pool */
@@ -59,9 +61,7 @@ export function editPower(pool) {
     title: `Power settings of pool ${id(name)}`, method: "PoolService/UpdatePool",
     about: "Applies to hosts that have a machine. A host with a session is never stopped.",
     ...update("pool", pool, ["pool", "update", id(name)], POWER_SETTINGS),
-    verdict: (/** @type {{ pool: Settings }} */ answer) => consequences(pool, answer.pool),
-    warnings: async (/** @type {Settings} */ values) =>
-      values.resetAfterLogOff && !pool.resetAfterLogOff ? personalDesktops(name) : []
+    verdict: (/** @type {{ pool: Settings }} */ answer) => consequences(pool, answer.pool)
   };
 }
 
@@ -96,25 +96,12 @@ function minimumOf(line) {
 function consequences(before, after) {
   const switchedOn = (/** @type {keyof Settings} */ field) => after[field] && !before[field];
   return [
-    after.template !== before.template && (after.template
-      ? "One trial clone is created first. Once it is healthy, empty hosts of other versions are replaced."
-      : "The pool's machines are deleted once they are empty. Personal desktops are kept."),
+    after.template !== before.template && after.template && "One trial clone is created first.",
     switchedOn("autoPower") && `Hosts that are not needed for ${durationText(after.stopDelay)} will be stopped. `
       + "New sessions go to the hosts that keep running.",
     before.autoPower && !after.autoPower && "Hosts that are off stay off until you start them.",
-    switchedOn("resetAfterLogOff") && "Each host will take one session at a time. Empty hosts are reset at once: "
-      + "all changes on them are lost, including users' files.",
+    switchedOn("resetAfterLogOff") && "Each host will take one session at a time.",
     switchedOn("stopAgentless") && "Usher does not see users who connect to an agentless host directly. "
       + "Their sessions end when it is stopped."
   ];
-}
-
-/**
- * Names the hosts whose owners would lose their files in a reset.
- * @param {string} pool
- */
-async function personalDesktops(pool) {
-  const { bindings, nextPageToken } = await ask("BindingService/ListBindings", { pool, pageSize: 10 });
-  const hosts = bindings.map((/** @type {{ host: string }} */ { host }) => id(host)).join(", ");
-  return hosts ? [`This erases the personal desktops on ${hosts}${nextPageToken ? " and more" : ""}.`] : [];
 }
