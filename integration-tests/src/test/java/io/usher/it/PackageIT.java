@@ -312,16 +312,17 @@ class PackageIT {
     }
 
     @Test
-    void needrestartLeavesAgentsAndGatewaysAlone() throws Exception {
+    void needrestartLeavesAgentsGatewaysAndXrdpAlone() throws Exception {
         String deb = made(".deb").toString();
         assertThat(run("dpkg-deb", "--info", deb, "conffiles")).contains("/etc/needrestart/conf.d/usher.conf");
         String exempt = """
                 dpkg-deb --fsys-tarfile "$1" | tar -xO ./etc/needrestart/conf.d/usher.conf | perl -0 -e '
                   eval <STDIN> // die $@;
                   print join " ", grep { my $unit = $_; grep { $unit =~ $_ } keys %{$nrconf{override_rc}} }
-                    map { "usher-$_.service" } qw(agent broker gateway)'
+                    map { "$_.service" } qw(usher-agent usher-broker usher-gateway xrdp xrdp-sesman)'
                 """;
-        assertThat(run("sh", "-c", exempt, "sh", deb)).isEqualTo("usher-agent.service usher-gateway.service");
+        assertThat(run("sh", "-c", exempt, "sh", deb))
+                .isEqualTo("usher-agent.service usher-gateway.service xrdp.service xrdp-sesman.service");
     }
 
     private static String tabInBash(String... words) throws Exception {

@@ -5,9 +5,12 @@ import io.usher.core.command.ExpireLeases;
 import io.usher.core.command.RecordHostIdentity;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.command.ReportLogon;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.health.HealthProblem;
 import io.usher.core.model.health.HealthReport;
+import io.usher.core.model.health.HomeLocation;
+import io.usher.core.model.health.HostFindings;
 import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.health.LogonResult;
 import io.usher.core.model.host.HostIdentity;
@@ -55,7 +58,10 @@ record HealthCommands(Chance chance) {
                 .filter(session -> chance.percent(40))
                 .map(session -> new LogonResult(session.id(), outcome()))
                 .toList();
-        return inventory.with(new HealthReport(problems, logons));
+        HostFindings findings = chance.percent(30) && view.featureLevel().covers(FeatureLevel.HOME_FOLDERS)
+                ? new HostFindings(Optional.of(chance.oneOf(List.of(HomeLocation.values()))), chance.percent(20))
+                : HostFindings.NONE;
+        return inventory.with(new HealthReport(problems, logons, findings));
     }
 
     private LogonOutcome outcome() {

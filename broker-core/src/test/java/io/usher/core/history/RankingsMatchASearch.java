@@ -16,8 +16,6 @@ import java.util.Optional;
 /** The standing order of every pool is what searching it host by host gives. */
 final class RankingsMatchASearch implements Invariant {
 
-    private static final int ALL = 100;
-
     @Override
     public void check(Transition t) {
         // All that are asked for cost too much after each step; what is wrong stays wrong.
@@ -31,12 +29,12 @@ final class RankingsMatchASearch implements Invariant {
             Ranking ranking = t.view().ranking(pool.id());
             List<Found> found = NaivePlacement.search(t.after(), pool.id());
             List<CandidateVerdict> inOrder = pool.settings().method() == BalancingMethod.ROUND_ROBIN
-                    ? ranking.after(t.view().cursor(pool.id()), ALL)
-                    : ranking.best(ALL);
+                    ? ranking.after(t.view().cursor(pool.id()), all(t))
+                    : ranking.best(all(t));
             assertThat(inOrder.stream().map(CandidateVerdict::host))
                     .as("hosts of %s that may take a session", pool.id())
                     .isEqualTo(hosts(found, true));
-            assertThat(ranking.rejected(ALL).stream().map(CandidateVerdict::host))
+            assertThat(ranking.rejected(all(t)).stream().map(CandidateVerdict::host))
                     .as("hosts of %s that may not", pool.id())
                     .isEqualTo(hosts(found, false));
         }
@@ -47,7 +45,7 @@ final class RankingsMatchASearch implements Invariant {
             Ranking ranking = t.view().ranking(pool.id(), labels);
             List<Found> found = NaiveLabels.carrying(t.after(), pool.id(), labels);
             boolean goesRound = pool.settings().method() == BalancingMethod.ROUND_ROBIN;
-            assertThat((goesRound ? ranking.after(t.view().cursor(pool.id()), ALL) : ranking.best(ALL))
+            assertThat((goesRound ? ranking.after(t.view().cursor(pool.id()), all(t)) : ranking.best(all(t)))
                             .stream().map(CandidateVerdict::host))
                     .as("hosts of %s with %s", pool.id(), labels)
                     .isEqualTo(hosts(found, true));
@@ -61,5 +59,9 @@ final class RankingsMatchASearch implements Invariant {
                 .filter(host -> host.mayTakeTheSession() == eligible)
                 .map(Found::host)
                 .toList();
+    }
+
+    private static int all(Transition t) {
+        return t.after().hosts().size() + 1;
     }
 }

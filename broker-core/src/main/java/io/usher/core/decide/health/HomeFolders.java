@@ -34,8 +34,10 @@ public final class HomeFolders {
     /** The findings after a report. An agent that does not know where the home folders are has not moved them. */
     static HostFindings after(Host host, HostFindings reported, List<HealthProblem> problems, boolean hasUsers) {
         HostFindings known = host.health().findings();
-        boolean isStranded = (known.hasHomes(HomeLocation.STRANDED) && isUsed(host))
-                || (hasUsers && problems.stream().anyMatch(problem -> problem.cause() == HealthCause.NOT_MOUNTED));
+        boolean isStranded =
+                (known.hasHomes(HomeLocation.STRANDED) && host.power().isPresent() && isUsed(host))
+                        || (hasUsers
+                                && problems.stream().anyMatch(problem -> problem.cause() == HealthCause.NOT_MOUNTED));
         return new HostFindings(
                 isStranded
                         ? Optional.of(HomeLocation.STRANDED)

@@ -63,7 +63,10 @@ final class LogonWatch {
 
     private Set<Long> daemons = Set.of();
     private List<HealthProblem> problems = List.of();
-    private List<HealthProblem> reported = List.of();
+    /** The report without its logons: at present, and as the brokers have it. */
+    private HealthReport current = HealthReport.getDefaultInstance();
+
+    private HealthReport reported = HealthReport.getDefaultInstance();
 
     /**
      * @param lacking what the host lacks for its user, which is looked up while the logon runs
@@ -211,19 +214,30 @@ final class LogonWatch {
     /** Starts the checks that are due. Returns whether the brokers lack any result. */
     boolean poll() {
         problems = monitor.map(HealthMonitor::poll).orElse(List.of());
-        return !outcomes.isEmpty() || !problems.equals(reported);
+        presence.setClosed(problems.stream().anyMatch(problem -> problem.getCause() == Cause.CAUSE_NOT_MOUNTED));
+        monitor.ifPresent(present -> current = present.findings().toBuilder()
+                .addAllProblems(problems.stream().map(LogonWatch::forEveryLevel).toList())
+                .build());
+        return !outcomes.isEmpty() || !current.equals(reported);
+    }
+
+    /** A broker skips a cause that it does not know, so the problem also has one that closes the host at level 6. */
+    private static HealthProblem forEveryLevel(HealthProblem problem) {
+        return problem.getCause() == Cause.CAUSE_NOT_MOUNTED
+                ? problem.toBuilder()
+                        .setCause(Cause.CAUSE_NOT_SET_UP)
+                        .setExactCause(problem.getCause())
+                        .build()
+                : problem;
     }
 
     Optional<HealthReport> report() {
-        return monitor.map(present -> HealthReport.newBuilder()
-                .addAllProblems(problems)
-                .addAllLogons(outcomes)
-                .build());
+        return monitor.map(present -> current.toBuilder().addAllLogons(outcomes).build());
     }
 
     /** The brokers have answered the inventory with this report. */
     void delivered(HealthReport report) {
-        reported = report.getProblemsList();
+        reported = report.toBuilder().clearLogons().build();
         outcomes.subList(0, report.getLogonsCount()).clear();
         if (outcomes.isEmpty()) {
             closeFailed();

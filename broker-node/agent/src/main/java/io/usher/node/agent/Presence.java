@@ -65,6 +65,8 @@ final class Presence {
     /** When each desktop without an arrived user was first seen, by key. */
     private final Map<String, Duration> unknownSessions = new TreeMap<>();
 
+    private boolean isClosed;
+
     private record UnnamedArrival(Fingerprint user, Duration until) {}
 
     static Presence of(AgentSettings settings) {
@@ -159,6 +161,15 @@ final class Presence {
     /** Returns, once, whether a portal has prepared a logon to sessions/{session}. */
     boolean takePortalLogon(String session) {
         return portalLogons.remove(session);
+    }
+
+    /** Sets whether the host takes no new desktops, whatever the brokers have assigned. */
+    void setClosed(boolean closed) {
+        isClosed = closed;
+    }
+
+    boolean isClosedTo(SessionId session) {
+        return isClosed && !isHere(session);
     }
 
     /** Whether xrdp would start a second desktop instead of reconnecting the user to that of the session. */

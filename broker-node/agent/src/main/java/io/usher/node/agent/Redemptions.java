@@ -149,6 +149,12 @@ final class Redemptions {
             entry.complete(new Entry.Denied("desktop_orphaned"));
             return;
         }
+        if (presence.isClosedTo(accepted.ticket().session())) {
+            // The ticket is older than the brokers' knowledge of the missing mount.
+            giveBack(accepted.ticket());
+            entry.complete(new Entry.Denied("not_mounted"));
+            return;
+        }
         if (!presence.makeRoom(accepted.ticket().session())) {
             entry.complete(new Entry.Denied("too_many_clients"));
             return;
@@ -271,11 +277,14 @@ final class Redemptions {
         }
         Optional<TicketVerdict> verdict = lease.latestLogTime().map(latest -> verifier.redeem(token, latest));
         if (verdict.isPresent() && verdict.get() instanceof TicketVerdict.Accepted accepted) {
-            presence.cameToNothing(accepted.ticket().session());
-            unserved.put(
-                    accepted.ticket().fence(), new Unserved(accepted.ticket().session(), false));
-            wiring.changed().run();
+            giveBack(accepted.ticket());
         }
+    }
+
+    private void giveBack(Ticket ticket) {
+        presence.cameToNothing(ticket.session());
+        unserved.put(ticket.fence(), new Unserved(ticket.session(), false));
+        wiring.changed().run();
     }
 
     /** The session host did not answer an admitted user. */

@@ -48,6 +48,7 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
     private final Presence presence;
     private final Wiring wiring;
     private final IdleWatch idle;
+    private final DisposableNotices notices;
     private final Launches launches = new Launches(this);
     private final OwnerCheck owners = new OwnerCheck(this);
     private Optional<String> problem = Optional.empty();
@@ -72,6 +73,7 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
         this.presence = presence;
         this.wiring = wiring;
         this.idle = new IdleWatch(source, clock, loop, loop::atSource);
+        this.notices = new DisposableNotices(source, presence, loop::atSource);
     }
 
     /** Starts the regular checks. Called off the loop, so that the first one comes before the first registration. */
@@ -138,10 +140,13 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
 
     /** Takes the brokers' answer to a ticket whose user has been admitted. */
     void admitted(Ticket ticket, RedeemResult result) {
+        String session = AgentResourceNames.session(ticket.session());
+        Duration now = clock.sinceBoot();
+        boolean isTab = presence.expectsPortalLogon(session);
+        if (result.getDeletesFiles() && !isTab) {
+            notices.admitted(session, now);
+        }
         if (xrdp.isPresent()) {
-            String session = AgentResourceNames.session(ticket.session());
-            Duration now = clock.sinceBoot();
-            boolean isTab = presence.expectsPortalLogon(session);
             idle.admitted(session, isTab);
             // A new desktop proves the password by itself.
             boolean awaitsLogon = owners.admitted(ticket, result, now)
@@ -170,6 +175,7 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
     /** Takes a new list of sessions. */
     void observed(List<ObservedSession> sessions) {
         idle.observed(sessions, this::entries);
+        notices.observed(clock.sinceBoot());
         if (xrdp.isPresent()) {
             owners.observed(sessions, clock.sinceBoot());
             launches.update(clock.sinceBoot());

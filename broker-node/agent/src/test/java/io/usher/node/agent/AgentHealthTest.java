@@ -10,6 +10,7 @@ import io.usher.node.agent.session.SessionSourceException;
 import io.usher.node.agent.session.XrdpStatus;
 import io.usher.proto.v1.ConnectRequest.MessageCase;
 import io.usher.proto.v1.ConnectResponse;
+import io.usher.proto.v1.HealthProblem;
 import io.usher.proto.v1.HealthProblem.Cause;
 import io.usher.proto.v1.LogonOutcome;
 import io.usher.proto.v1.PrepareLogonRequest;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the brokers learn about checks and logons. */
 @Timeout(30)
@@ -84,6 +87,49 @@ class AgentHealthTest {
 
         awaitOutcome(LogonOutcome.LOGON_OUTCOME_DENIED, LogonOutcome.LOGON_OUTCOME_SUCCEEDED);
         assertThat(closed).isNotDone();
+    }
+
+    @Test
+    void aMissingMountClosesTheHostAtEveryLevelAndToTicketsThatAreUnderWay() {
+        loseTheMount();
+
+        assertThat(fixture.current().lastInventory().getHealth().getProblems(0))
+                .returns(Cause.CAUSE_NOT_SET_UP, HealthProblem::getCause)
+                .returns(Cause.CAUSE_NOT_MOUNTED, HealthProblem::getExactCause);
+        assertThat(fixture.admit(AgentFixture.ticket(100))).isEqualTo(new Entry.Denied("not_mounted"));
+        awaitOutcome(LogonOutcome.LOGON_OUTCOME_NO_RESPONSE);
+    }
+
+    @Test
+    void aUserReturnsToHerDesktopDespiteAMissingMount() {
+        var unused = logOn();
+        fixture.sessions.arrive(new UserName("alice"));
+        loseTheMount();
+
+        assertThat(fixture.admit(AgentFixture.ticket(101))).isInstanceOf(Entry.Granted.class);
+    }
+
+    private void loseTheMount() {
+        result = CheckResult.failed(Cause.CAUSE_NOT_MOUNTED, "/home is not mounted");
+        fixture.xrdpStatus = new XrdpStatus(Set.of(18L), true, Map.of(), Map.of(), Map.of(), Map.of());
+        await().until(() -> fixture.current().lastInventory().getHealth().getProblemsCount() > 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, 1", "true, true, 0", "false, false, 0"})
+    void tellsOnlyTheUserOfAnRdpClientThatFilesAreDeleted(boolean deletesFiles, boolean isTab, int messages) {
+        fixture.answerRedemptions(FakeBroker.entryFor("alice").toBuilder()
+                .setDeletesFiles(deletesFiles)
+                .build());
+        var unused = isTab ? logOnFromPortal() : logOn();
+        fixture.sessions.arrive(new UserName("alice"));
+        awaitObservations();
+        fixture.sleep(Duration.ofSeconds(5));
+        awaitObservations();
+
+        assertThat(fixture.sessions.messages())
+                .hasSize(messages)
+                .allMatch(shown -> shown.text().contains("deleted"));
     }
 
     @Test

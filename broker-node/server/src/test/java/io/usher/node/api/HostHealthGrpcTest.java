@@ -6,18 +6,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.util.Durations;
 import io.usher.core.command.ReviewNotificationRule;
 import io.usher.core.command.SetNotificationRule;
+import io.usher.core.command.UpdateHost;
+import io.usher.core.command.UpdatePool;
 import io.usher.core.forecast.ConditionNow;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.broker.BrokerId;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
+import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostId;
 import io.usher.core.model.notification.NotificationCondition;
 import io.usher.core.model.notification.NotificationMeasure;
 import io.usher.core.model.notification.NotificationRuleId;
+import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.power.Machine;
+import io.usher.core.model.power.PowerPolicy;
+import io.usher.core.model.power.Timetable;
 import io.usher.core.model.security.Role;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
 import io.usher.node.api.health.HealthWarnings;
+import io.usher.node.api.mapping.HealthMapping;
 import io.usher.node.condition.Condition;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
@@ -29,6 +39,7 @@ import io.usher.proto.v1.GetHostRequest;
 import io.usher.proto.v1.HealthProblem;
 import io.usher.proto.v1.HealthProblem.Cause;
 import io.usher.proto.v1.HealthReport;
+import io.usher.proto.v1.HomeLocation;
 import io.usher.proto.v1.HostHealth;
 import io.usher.proto.v1.HostHealthServiceGrpc;
 import io.usher.proto.v1.LogonOutcome;
@@ -148,6 +159,59 @@ class HostHealthGrpcTest {
         say(Inventory.newBuilder().setEpoch(1).setHealth(report));
         assertThat(health().getProblems(0).getCause()).isEqualTo(Cause.CAUSE_NOT_SET_UP);
         assertThat(health().getProblems(0).getRemedy()).contains("usher host setup");
+    }
+
+    @Test
+    void aMissingMountHasItsOwnCauseOnceTheLevelAllowsIt() {
+        HealthReport report = HealthReport.newBuilder()
+                .addProblems(HealthProblem.newBuilder()
+                        .setCause(Cause.CAUSE_NOT_SET_UP)
+                        .setExactCause(Cause.CAUSE_NOT_MOUNTED))
+                .setHomes(HomeLocation.HOME_LOCATION_LOCAL)
+                .setRestartNeeded(true)
+                .build();
+        var duringUpgrade = HealthMapping.toReport(report, FeatureLevel.FLOOR);
+        assertThat(duringUpgrade.needs()).isLessThanOrEqualTo(FeatureLevel.FLOOR);
+        assertThat(duringUpgrade.problems())
+                .singleElement()
+                .matches(problem -> problem.cause().isConclusive());
+
+        say(Inventory.newBuilder().setEpoch(1).setHealth(report));
+        assertThat(health().getProblems(0).getCause()).isEqualTo(Cause.CAUSE_NOT_MOUNTED);
+        assertThat(health().getHomes()).isEqualTo(HomeLocation.HOME_LOCATION_LOCAL);
+    }
+
+    @Test
+    void aHostThatNeedsARestartIsNamedAndStaysHealthy() {
+        say(Inventory.newBuilder()
+                .setEpoch(1)
+                .setHealth(HealthReport.newBuilder().setRestartNeeded(true)));
+
+        assertThat(health().getState()).isEqualTo(HostHealth.State.STATE_HEALTHY);
+        assertThat(Condition.texts(read(HealthWarnings::of)))
+                .singleElement()
+                .asString()
+                .startsWith("xrdp on a1 still runs");
+    }
+
+    @Test
+    void aPoolThatWouldResetUsersFilesIsNamedUntilTheyAreElsewhere() {
+        Host host = read(view -> view.host(new HostId("a1")).orElseThrow());
+        Optional<Machine> machine = Optional.of(new Machine("kvm:a1"));
+        api.broker.apply(
+                new UpdateHost(host.id(), Optional.empty(), host.settings().withMachine(machine)));
+        PowerPolicy resets =
+                new PowerPolicy(false, 0, 0, Duration.ZERO, Duration.ofMinutes(1), true, false, Timetable.NONE);
+        api.broker.apply(new UpdatePool(host.pool(), Optional.empty(), "", PoolSettings.DEFAULTS.with(resets)));
+        assertThat(Condition.texts(read(HealthWarnings::of)))
+                .singleElement()
+                .asString()
+                .contains("does not delete or reset a1", "--disposable-homes true");
+
+        say(Inventory.newBuilder()
+                .setEpoch(1)
+                .setHealth(HealthReport.newBuilder().setHomes(HomeLocation.HOME_LOCATION_REMOTE)));
+        assertThat(read(HealthWarnings::of)).isEmpty();
     }
 
     private String notification() {

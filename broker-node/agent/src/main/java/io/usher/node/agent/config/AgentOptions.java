@@ -168,8 +168,9 @@ final class AgentOptions {
             "health.directories",
             new ListType<>(OptionTypes.DIRECTORY),
             "['/home', '/tmp']",
-            "Directories whose file systems have to respond, be writable and have free space. The",
-            "default is /home and /tmp with the source xrdp, and none otherwise.");
+            "Directories whose file systems have to be mounted, respond, be writable and have free",
+            "space. All but those named tmp count as holding home folders. The default is /home and",
+            "/tmp with the source xrdp, and none otherwise.");
     static final Option<Long> HEALTH_MIN_FREE = Option.withDefault(
             "health.min-free",
             OptionTypes.bytes(0, 1L << 40),

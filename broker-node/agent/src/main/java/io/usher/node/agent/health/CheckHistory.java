@@ -29,9 +29,12 @@ final class CheckHistory {
     /** About a minute. */
     private static final int PASSES_AFTER_FLAPPING = 30;
 
-    /** An administrator's restart or setup ends these for certain. */
-    private static final Set<Cause> ENDED_BY_ONE_PASS =
-            Set.of(Cause.CAUSE_RDP_SERVER_DOWN, Cause.CAUSE_SESSION_MANAGER_DOWN, Cause.CAUSE_NOT_SET_UP);
+    /** An administrator's restart, setup or mount ends these for certain. */
+    private static final Set<Cause> ENDED_BY_ONE_PASS = Set.of(
+            Cause.CAUSE_RDP_SERVER_DOWN,
+            Cause.CAUSE_SESSION_MANAGER_DOWN,
+            Cause.CAUSE_NOT_SET_UP,
+            Cause.CAUSE_NOT_MOUNTED);
 
     private final String name;
     private final Deque<Duration> flaps = new ArrayDeque<>();

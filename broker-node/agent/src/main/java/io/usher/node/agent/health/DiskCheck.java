@@ -13,7 +13,7 @@ import java.time.Duration;
 final class DiskCheck {
 
     /** The check costs a few system calls. */
-    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private DiskCheck() {}
 
@@ -22,7 +22,21 @@ final class DiskCheck {
                 "disk " + directory,
                 INTERVAL,
                 failed(directory + " does not respond"),
-                () -> probe(directory, minFreeBytes));
+                () -> unlessAutomountFailed(Path.of("/"), directory, probe(directory, minFreeBytes)));
+    }
+
+    /** The probe has used the directory, so an automounter that still waits there has failed. */
+    static CheckResult unlessAutomountFailed(Path root, Path directory, CheckResult probed) {
+        try {
+            return new MountTable(root)
+                    .of(directory.toString())
+                    .filter(MountTable.Mount::isWaiting)
+                    .map(mount -> CheckResult.failed(
+                            Cause.CAUSE_NOT_MOUNTED, mount.point() + " is not mounted, because its automount fails"))
+                    .orElse(probed);
+        } catch (IOException e) {
+            return failed("cannot read the list of mounts: " + e);
+        }
     }
 
     private static CheckResult probe(Path directory, long minFreeBytes) {

@@ -1,9 +1,11 @@
 package io.usher.node.agent.health;
 
-import io.usher.core.model.health.HealthReport;
+import static io.usher.core.model.health.HealthReport.MAX_PROBLEMS;
+
 import io.usher.node.process.BootClock;
 import io.usher.node.process.DaemonThreads;
 import io.usher.proto.v1.HealthProblem;
+import io.usher.proto.v1.HealthReport;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs health checks when they are due, and keeps their results. Each check has at most one run at a time, on a thread
- * of its own, so that one that hangs delays nothing else. No method blocks. Thread-safe.
+ * of its own, so that one that hangs delays nothing else. No public method blocks. Thread-safe.
  */
 public final class HealthMonitor {
 
@@ -50,13 +52,27 @@ public final class HealthMonitor {
         checks.forEach(tracked -> tracked.poll(now));
         return checks.stream()
                 .flatMap(tracked -> tracked.history.problem().stream())
-                .limit(HealthReport.MAX_PROBLEMS)
+                .limit(MAX_PROBLEMS)
                 .toList();
+    }
+
+    /** Returns what the latest runs have found out, other than problems. */
+    public synchronized HealthReport findings() {
+        HealthReport.Builder all = HealthReport.newBuilder();
+        checks.forEach(tracked -> all.mergeFrom(tracked.findings));
+        return all.build();
     }
 
     /** Has all checks run soon, since something points to a problem. */
     public synchronized void suspect() {
         checks.forEach(tracked -> tracked.isSuspected = true);
+    }
+
+    /** Runs the check of this name, if there is one, on the caller's thread, so that the first poll has its result. */
+    synchronized void runFirst(String name) {
+        checks.stream()
+                .filter(tracked -> tracked.check.name().equals(name))
+                .forEach(tracked -> tracked.start(clock.sinceBoot(), Runnable::run));
     }
 
     /** Runs all checks now, or joins their present runs. Returns their results by name, in order. */
@@ -66,7 +82,7 @@ public final class HealthMonitor {
         for (Tracked tracked : checks) {
             tracked.poll(now);
             if (tracked.run.isDone()) {
-                tracked.start(now);
+                tracked.start(now, threads);
             }
             results.put(
                     tracked.check.name(),
@@ -83,6 +99,7 @@ public final class HealthMonitor {
         private final CheckHistory history;
         private CompletableFuture<CheckResult> run = CompletableFuture.completedFuture(CheckResult.passed(""));
         private Optional<Duration> started = Optional.empty();
+        private HealthReport findings = HealthReport.getDefaultInstance();
         private boolean isRecorded = true;
         private boolean isSuspected;
 
@@ -97,11 +114,12 @@ public final class HealthMonitor {
             } else if (run.isDone()) {
                 if (!isRecorded) {
                     history.add(run.join(), now);
+                    findings = run.join().findings();
                     isRecorded = true;
                 }
                 if (hasElapsed(
                         (isSuspected || history.problem().isPresent()) ? RETRY_INTERVAL : check.interval(), now)) {
-                    start(now);
+                    start(now, threads);
                 }
             }
         }
@@ -114,11 +132,11 @@ public final class HealthMonitor {
             return started.map(at -> now.minus(at).compareTo(time) >= 0).orElse(true);
         }
 
-        void start(Duration now) {
+        void start(Duration now, Executor thread) {
             started = Optional.of(now);
             isSuspected = false;
             isRecorded = false;
-            run = CompletableFuture.supplyAsync(check.probe(), threads).exceptionally(defect -> {
+            run = CompletableFuture.supplyAsync(check.probe(), thread).exceptionally(defect -> {
                 LOG.error("could not run the health check '{}'", check.name(), defect);
                 return CheckResult.passed("not checked; the agent's log says why");
             });

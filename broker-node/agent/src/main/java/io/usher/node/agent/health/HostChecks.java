@@ -34,17 +34,24 @@ public record HostChecks(HealthMonitor monitor, Supplier<List<Step>> features) {
         AgentConfig.Health health = config.health();
         boolean isXrdp = config.source() instanceof AgentConfig.Source.Xrdp;
         List<HealthCheck> checks = new ArrayList<>();
+        if (!health.directories().isEmpty()) {
+            checks.add(new MountCheck(Path.of("/"), health.directories()).check());
+        }
         config.door().ifPresent(door -> checks.add(RdpServerCheck.of(door.sessionHost(), verifier, health.interval())));
         if (isXrdp) {
             checks.add(SesmanCheck.of(
                     new XrdpPorts()::sesmanAddresses, () -> sessions.xrdp().hasSessionManager(), health.interval()));
             SetupCheck.of(SetupCheck.MARKER, HelperSetup.ofThisMachine()::isStartedByXrdp, health.interval())
                     .ifPresent(checks::add);
+            checks.add(RestartCheck.of(() -> sessions.xrdp().daemons(), health.interval()));
         }
         health.directories().forEach(directory -> checks.add(DiskCheck.of(directory, health.minFreeBytes())));
         health.program().ifPresent(program -> checks.add(ProgramCheck.of(program, health.interval())));
+        HealthMonitor monitor = new HealthMonitor(checks, clock);
+        // Users come with the first inventory, so that one has to know about the mounts.
+        monitor.runFirst(MountCheck.NAME);
         return new HostChecks(
-                new HealthMonitor(checks, clock),
+                monitor,
                 isXrdp
                         ? new XrdpFeatures(new XrdpExtras(Path.of("/")), HelperSetup.ofThisMachine(), sessions)::steps
                         : List::of);
@@ -74,7 +81,9 @@ public record HostChecks(HealthMonitor monitor, Supplier<List<Step>> features) {
         Step.Builder step = ok(name, result.detail()).toBuilder();
         result.cause()
                 .ifPresent(cause -> step.setResult(Step.Result.RESULT_FAILED).setCause(cause));
-        return step.build();
+        return result.findings().getRestartNeeded()
+                ? warning(name, result.detail(), "drain the host, and restart it when it is empty")
+                : step.build();
     }
 
     static Step ok(String name, String detail) {

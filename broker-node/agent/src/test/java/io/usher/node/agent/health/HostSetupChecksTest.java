@@ -6,8 +6,10 @@ import io.usher.proto.v1.HealthProblem.Cause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +28,24 @@ class HostSetupChecksTest {
         isSetUp = true;
         assertThat(check.probe().get().cause()).isEmpty();
         assertThat(marker).doesNotExist();
+    }
+
+    @Test
+    void aDaemonNeedsARestartOnceItsProgramIsReplaced(@TempDir Path folder) throws IOException {
+        Path program = Files.copy(Path.of("/bin/cat"), folder.resolve("cat"), StandardCopyOption.COPY_ATTRIBUTES);
+        Process daemon = new ProcessBuilder(program.toString()).start();
+        try {
+            HealthCheck check = RestartCheck.of(() -> Set.of(daemon.pid()), Duration.ZERO);
+            assertThat(check.probe().get().findings().getRestartNeeded()).isFalse();
+
+            Files.copy(Path.of("/bin/cat"), program, StandardCopyOption.REPLACE_EXISTING);
+            CheckResult result = check.probe().get();
+            assertThat(result.findings().getRestartNeeded()).isTrue();
+            assertThat(result.detail()).isEqualTo("xrdp still runs the old " + program);
+            assertThat(result.cause()).isEmpty();
+        } finally {
+            daemon.destroy();
+        }
     }
 
     @Test

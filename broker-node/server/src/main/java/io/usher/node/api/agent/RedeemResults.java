@@ -2,6 +2,7 @@ package io.usher.node.api.agent;
 
 import io.usher.core.command.Answer.Redeemed;
 import io.usher.core.model.host.HostId;
+import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.mapping.AgentMapping;
@@ -18,13 +19,22 @@ final class RedeemResults {
         ConnectResponse.RedeemResult result = AgentMapping.admitted(redeemed.user(), epoch);
         return call.read(Freshness.STALE, view -> {
                     ConnectResponse.RedeemResult checked =
-                            TicketOwners.withCheck(result, redeemed.session(), view, speaker);
+                            TicketOwners.withCheck(result, redeemed.session(), view, speaker).toBuilder()
+                                    .setDeletesFiles(deletesFiles(view, speaker))
+                                    .build();
                     return redeemed.launch()
                             .map(order -> HelperMessages.withLaunch(
                                     checked, order, HelperMessages.isApplicationsOnly(view, speaker)))
                             .orElse(checked);
                 })
                 .thenApply(found -> found.value());
+    }
+
+    private static boolean deletesFiles(BrokerView view, HostId host) {
+        return view.host(host)
+                .flatMap(found -> view.pool(found.pool()))
+                .filter(pool -> pool.settings().deletesFiles())
+                .isPresent();
     }
 
     static ConnectResponse refusal(Throwable failure, long epoch) {

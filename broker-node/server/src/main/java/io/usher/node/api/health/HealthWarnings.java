@@ -1,7 +1,9 @@
 package io.usher.node.api.health;
 
+import io.usher.core.decide.health.HomeFolders;
 import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.pool.Pool;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.mapping.HealthMapping;
 import io.usher.node.condition.Condition;
@@ -10,11 +12,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names the unhealthy and the lost hosts, with cause and remedy. */
+/** Names the hosts that need an administrator, with cause and remedy. */
 public final class HealthWarnings {
 
     private static final int MAX_NAMES = 5;
@@ -40,7 +43,36 @@ public final class HealthWarnings {
                             + " lost; check the machine and 'systemctl status usher-agent',"
                             + " or run 'usher host remove'"));
         }
+        found.addAll(ConditionType.HOST_NEEDS_RESTART.ofEach(restarts(view)));
+        view.pools().forEach(pool -> keptFiles(view, pool).ifPresent(found::add));
         return found;
+    }
+
+    private static List<String> restarts(BrokerView view) {
+        List<Host> hosts = view.hosts().stream()
+                .filter(host -> host.isReady() && host.health().findings().restartNeeded())
+                .toList();
+        return hosts.isEmpty()
+                ? List.of()
+                : List.of("xrdp on " + names(hosts) + " still runs code that an update has replaced;"
+                        + " a restart ends all desktops, so drain each host first, or schedule a reboot");
+    }
+
+    private static Optional<Condition> keptFiles(BrokerView view, Pool pool) {
+        boolean resets = pool.settings().powerPolicy().resetAfterLogOff();
+        List<Host> kept = view.hostsOf(pool.id()).stream()
+                .filter(host -> host.cloned().isPresent()
+                        ? !host.isPersonal()
+                        : resets && host.machine().isPresent())
+                .filter(host -> HomeFolders.keepsFiles(view, host))
+                .toList();
+        return kept.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ConditionType.LOCAL_HOMES.of(
+                        "pools/" + pool.id(),
+                        "pool " + pool.id() + " does not delete or reset " + names(kept)
+                                + ", because users' files may be on their disks; save them and run 'usher host reset',"
+                                + " or run 'usher pool update " + pool.id() + " --disposable-homes true'"));
     }
 
     private static String names(List<Host> hosts) {

@@ -59,6 +59,7 @@ public final class HostTable {
                 SETTINGS.wide("LINGER"),
                 SETTINGS.wide("DISCONNECTED"),
                 Column.wide("SESSION-HELPER", host -> host.getSessionHelper() ? "yes" : "no"),
+                Column.wide("HOMES", host -> Wording.word(host.getHealth().getHomes())),
                 Column.wide("MACHINE", TemplateText::machine),
                 Column.wide("POWER-CAUSE", host -> Wording.word(host.getPower().getCause())),
                 Column.wide("POWER-FAILURE", host -> PowerText.failure(host).orElse("")),
