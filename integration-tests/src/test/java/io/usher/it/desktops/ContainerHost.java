@@ -115,13 +115,16 @@ final class ContainerHost {
             """;
 
     private final LabServer server;
+    private final LabUser user;
+    private final String page;
 
     /** @param user gets an account in the directory */
     ContainerHost(InstalledSite site, LabUser user) throws IOException {
+        this.user = user;
         Hypervisor spare = site.spare();
         spare.setUp(site.brokers());
         server = site.machines().bootDebian("nest", false);
-        String page = Files.readString(InstalledMachines.SOURCE_TREE.resolve("broker-node/docs/templates.md"));
+        page = Files.readString(InstalledMachines.SOURCE_TREE.resolve("broker-node/docs/templates.md"));
         // The services of these packages are for the containers.
         server.type("printf '#!/bin/sh\\nexit 101\\n' | install /dev/stdin /usr/sbin/policy-rc.d");
         site.machines().type("nest", "apt install ./usher.deb ./usher-host.deb");
@@ -143,6 +146,18 @@ final class ContainerHost {
 
     LabServer server() {
         return server;
+    }
+
+    LabUser user() {
+        return user;
+    }
+
+    /** The copy has the manual's line in its fstab, but no file server, and nothing else at /home. */
+    void copyWithUnreachableHomes(String template, String copy) {
+        server.type("cp -a " + MACHINES + "{%s,%s}".formatted(template, copy)
+                + " && grep -v :/home /etc/systemd/nspawn/%s.nspawn >/etc/systemd/nspawn/%s.nspawn"
+                        .formatted(template, copy)
+                + " && echo '" + find(page, "(?m)^(\\S+:/home .*)") + "' >" + MACHINES + copy + "/etc/fstab");
     }
 
     /** Returns once the container is sealed and off. */

@@ -67,6 +67,7 @@ final class InstalledSite implements Fixture {
     private final CleanSite clean;
     private final Deque<AutoCloseable> undo = new ArrayDeque<>();
     private @Nullable Hypervisor spare;
+    private @Nullable ContainerHost nest;
     private int users;
 
     InstalledSite(Workspace workspace) throws IOException {
@@ -169,6 +170,15 @@ final class InstalledSite implements Fixture {
             spare = new Hypervisor(server);
         }
         return spare;
+    }
+
+    /** Returns a machine for containers that has the sealed template {@code one}. */
+    ContainerHost nest() throws IOException {
+        if (nest == null) {
+            nest = new ContainerHost(this, newUser());
+            nest.sealTemplate("one");
+        }
+        return nest;
     }
 
     /** Runs a command as the administrator, without a shell, and requires that it succeeds. */

@@ -40,12 +40,10 @@ class TemplateStories {
 
     @Test
     void aClickCreatesAHostAlthoughThePrimaryDiesAndANewVersionReplacesIt() throws Exception {
-        LabUser user = site.newUser();
-        ContainerHost nest = new ContainerHost(site, user);
-        nest.sealTemplate("one");
+        ContainerHost nest = site.nest();
+        LabUser user = nest.user();
         List<String> foreign = addForeignContainers(nest);
-        site.usher("resource create on-demand --pool lab");
-        site.afterStory(() -> site.usher("resource delete on-demand --yes"));
+        publish();
         site.usher("pool update lab --template nest:one --max-machines 2 --stop-delay 0s");
         until(
                 "the trial has passed, and its clone is gone",
@@ -74,6 +72,46 @@ class TemplateStories {
         removeTemplate();
         assertThat(nest.files()).isEqualTo(foreign);
         nest.server().type("cd " + MACHINES + " && ls lab-001/precious lab-002-0badc0de/precious one/etc/usher/sealed");
+    }
+
+    @Test
+    void aCloneWithoutItsHomeFoldersGetsNoUserUntilTheyAreDeclaredDisposable() throws Exception {
+        ContainerHost nest = site.nest();
+        LabUser user = nest.user();
+        nest.copyWithUnreachableHomes("one", "bare");
+        publish();
+        site.usher("pool update lab --template nest:bare --max-machines 1");
+        RunningScript browser = site.startBrowser("disposable.mjs", site.portal(0), user.name(), user.password());
+        until("the user waits", () -> site.usher("queue list").contains(user.name()));
+        until("the clone reports", () -> site.usher("host list").contains("/home is not mounted"));
+        assertThatNobodyGotIn(user);
+
+        nest.server().type("rm " + MACHINES + "{bare," + container("lab-001") + "}/etc/fstab");
+        until("the trial has failed", () -> site.usher("pool get lab").contains("--disposable-homes true"));
+        assertThatNobodyGotIn(user);
+
+        site.usher("pool update lab --disposable-homes true --yes");
+        site.usher("pool resume lab");
+        browser.awaitSuccess();
+
+        nest.server()
+                .type("cd /usr/lib/*/xrdp && cp $(realpath libcommon.so.0) new && mv new $(realpath libcommon.so.0)");
+        until(
+                "a restart is asked for",
+                () -> site.attempt("cluster status").output().contains("xrdp on lab-001 still"));
+        assertThat(host("lab-001").getHealth().getProblemsList()).isEmpty();
+        removeTemplate();
+    }
+
+    private void publish() {
+        site.usher("resource create on-demand --pool lab");
+        site.afterStory(() -> site.usher("resource delete on-demand --yes"));
+    }
+
+    private void assertThatNobodyGotIn(LabUser user) throws IOException {
+        assertThat(status().hasCurrent()).as("the version is current").isFalse();
+        assertThat(site.usher("queue list")).contains(user.name());
+        assertThat(site.usher("session list")).doesNotContain(user.name());
     }
 
     /** One has the name of a host. The other has this site's mark, as after a restore. */

@@ -70,7 +70,7 @@ final class LaunchRoutes {
                                 waitingIfNew(request(exchange, resource))
                                         .addAllBlockedTransfers(resource.getBlockedTransfersList()))
                         .map(answer -> answer.hasAssignment()
-                                ? launched(visitor, answer.getAssignment(), LaunchTerms.of(resource))
+                                ? noted(launched(visitor, answer.getAssignment(), LaunchTerms.of(resource)), resource)
                                 : queued(visitor, answer.getQueueEntry(), LaunchTerms.of(resource)))
                         .map(answer ->
                                 answer.put("name", Catalog.name(resource)).put("kind", Catalog.kind(resource))));
@@ -127,9 +127,21 @@ final class LaunchRoutes {
                 terms.blockedWords());
     }
 
+    private static JsonObject noted(JsonObject seat, UserResource resource) {
+        return resource.getDeletesFiles() ? seat.put("deletesFiles", true) : seat;
+    }
+
+    /** The wait may have ended just because the pool was declared disposable, so the resource is read again. */
+    private Future<JsonObject> noted(JsonObject seat, Exchange exchange, Visitor visitor, JsonObject place) {
+        return place.containsKey("resource")
+                ? catalog.resource(exchange, visitor, Catalog.id(place.getString("resource")))
+                        .map(resource -> noted(seat, resource))
+                : Future.succeededFuture(seat);
+    }
+
     /** The queue entry is sealed, because a gateway may watch and cancel any user's entry. */
     private static JsonObject queued(Visitor visitor, QueueEntry entry, LaunchTerms terms) {
-        JsonObject place = terms.addTo(JsonObject.of("name", entry.getName()));
+        JsonObject place = terms.addTo(JsonObject.of("name", entry.getName(), "resource", entry.getResource()));
         return JsonObject.of(
                 "place",
                 visitor.seal().close(Seal.Purpose.QUEUE_ENTRY, place),
@@ -166,9 +178,9 @@ final class LaunchRoutes {
                         news -> news.hasAssignment()
                                 || news.getQueueEntry().getPosition() != shown
                                 || !machine(news.getQueueEntry()).equals(machine)))
-                .map(news -> news.hasAssignment()
-                        ? launched(visitor, news.getAssignment(), terms)
-                        : queued(visitor, news.getQueueEntry(), terms))
+                .compose(news -> news.hasAssignment()
+                        ? noted(launched(visitor, news.getAssignment(), terms), exchange, visitor, place)
+                        : Future.succeededFuture(queued(visitor, news.getQueueEntry(), terms)))
                 .recover(cause -> CallFailures.isTransient(cause)
                         ? Future.succeededFuture(
                                 JsonObject.of("place", exchange.text("place"), "position", shown, "machine", machine))

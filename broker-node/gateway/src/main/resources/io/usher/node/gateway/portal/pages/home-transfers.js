@@ -1,4 +1,5 @@
 // The uploads and downloads of the home folder. They belong to a session, and pause while the page is not connected.
+import { warned } from "./disposable.js";
 import { openTarget } from "./download-target.js";
 import * as streams from "./file-streams.js";
 import { dismiss, notify } from "./notice.js";
@@ -57,7 +58,7 @@ export async function uploadFiles(session, files) {
   if (saved.length > 0) {
     const visible = saved.filter(({ hasLostDot }) => hasLostDot).map(({ name }) => name).join(", ");
     const note = visible && ` ${text("dotRemoved", { names: visible })}`;
-    notify("uploaded", text("uploadedToFolder", describe(saved)) + note);
+    notify("uploaded", warned(text("uploadedToFolder", describe(saved)) + note));
   }
 }
 

@@ -1,5 +1,6 @@
 // The toolbar's button that ends the session, after a confirmation.
 import { Refusal, call } from "./api.js";
+import { warned } from "./disposable.js";
 import { required } from "./elements.js";
 import { dismiss, notify } from "./notice.js";
 import { problem, text } from "./texts.js";
@@ -31,7 +32,10 @@ export function offerLogOff({ session, isAgentless }, signal, onClose) {
   // Without an agent, ending a session would only disconnect it and leave its applications running.
   button.hidden = Boolean(isAgentless);
   button.disabled = false;
-  button.onclick = () => dialog.showModal();
+  button.onclick = () => {
+    required("log-off-advice").textContent = warned(text("logOffAdvice"));
+    dialog.showModal();
+  };
   dialog.onclose = onClose;
   required("log-off-cancel").onclick = () => dialog.close();
   required("log-off-confirm").onclick = () => {

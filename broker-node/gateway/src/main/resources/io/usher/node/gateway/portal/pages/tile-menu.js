@@ -1,9 +1,10 @@
 // The menu of a tile: favourites, and ending the tile's session.
 import { Refusal, call, pause } from "./api.js";
+import { warned } from "./disposable.js";
 import { required } from "./elements.js";
 import { text } from "./texts.js";
 
-/** @typedef {{ id: string, name: string, session?: string }} Tile */
+/** @typedef {{ id: string, name: string, session?: string, deletesFiles?: boolean }} Tile */
 /** @typedef {"favourite" | "log-off" | "restart" | ""} Choice */
 
 const POLL_INTERVAL = 1_000;
@@ -46,6 +47,7 @@ function choose(tile, isFavourite) {
   required("tile-name").textContent = tile.name;
   required("favourite").textContent = text(isFavourite ? "removeFavourite" : "addFavourite");
   required("session-actions").hidden = !tile.session;
+  required("end-advice").textContent = warned(text("endAdvice"), Boolean(tile.deletesFiles));
   menu.returnValue = "";
   menu.onclick = ({ target }) => target instanceof HTMLButtonElement && menu.close(target.value);
   menu.showModal();
