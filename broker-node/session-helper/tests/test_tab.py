@@ -1,17 +1,19 @@
-"""Files and printouts, with the test in the roles of xrdp-chansrv, the page and CUPS."""
+"""Files, printouts and the clipboard, with the test in the roles of xrdp-chansrv, the page and CUPS."""
 
 import io
 import json
 import os
 import socket
 import struct
+import subprocess
 import time
 from unittest import mock
 
-from harness import TIMEOUT, HelperTest
+from harness import TIMEOUT, HelperTest, until
+from usher_session.clipboard import MAX_COPIED_BYTES, MAX_PASTED_BYTES
 from usher_session.print_backend import save
 from usher_session.printouts import SAVED, TAB_TIMEOUT, Printouts
-from usher_session.tab_channel import CONTROL, FROM_HOST, KEY_TIMEOUT, TO_HOST, TabChannel
+from usher_session.tab_channel import CONTROL, COPY, FROM_HOST, KEY_TIMEOUT, PASTE, TO_HOST, TabChannel
 from usher_session.user_files import ABANDONED_AFTER, PRINTOUTS, UPLOADS
 
 
@@ -132,6 +134,19 @@ class TabTest(HelperTest):
         for path in (["work", ".key"], ["work", "pipe"], ["..", self.home.name, "desktop"], [f"{self.home}/desktop"]):
             reply = self.ask(FROM_HOST, type="read", path=path, offset=0, length=9)
             self.assertEqual({"error": "denied"}, reply, path)
+
+    def test_text_reaches_the_clipboard_and_leaves_it_up_to_the_limits(self):
+        self.assertTrue(self.connect()["status"]["hasClipboard"])
+        self.assertEqual({"error": "failed"}, self.ask(COPY))
+        text = "😀".encode() * (MAX_PASTED_BYTES // 4)
+        self.assertEqual({}, self.ask(PASTE, text))
+        self.assertEqual({"error": "too-long"}, self.ask(PASTE, text + b"!"))
+        self.assertTrue(text.decode() == self.run_tool("xclip", "-selection", "clipboard", "-out"))
+
+        for copied, reply, data in ((b"Gr\xfc\xdfe", {}, "Grüße".encode()),
+                                    (b"x" * (MAX_COPIED_BYTES + 1), {"error": "too-long"}, b"")):
+            subprocess.run(["xclip", "-selection", "clipboard"], input=copied, env=self.env, stderr=subprocess.DEVNULL)
+            until(lambda: (self.ask(COPY), self.data) == (reply, data), f"the helper answers {reply}")
 
     def test_a_request_has_only_the_effect_that_the_gateway_sees(self):
         self.print("Salaries")

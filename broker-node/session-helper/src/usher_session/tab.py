@@ -1,4 +1,4 @@
-"""Uploads, downloads and printouts of a browser tab. They have a thread of their own, since disks can be slow."""
+"""Files, printouts and copied text of a browser tab. They have a thread of their own, since disks can be slow."""
 
 import errno
 import logging
@@ -7,10 +7,11 @@ import time
 from pathlib import Path
 from typing import Callable
 
+from . import clipboard
 from .events import in_background
 from .language import save_portal_language
 from .printouts import Printouts
-from .tab_channel import CONTROL, FROM_HOST, TO_HOST, Fields, TabChannel
+from .tab_channel import CONTROL, COPY, FROM_HOST, PASTE, TO_HOST, Fields, TabChannel
 from .uploads import Uploads
 from .user_files import PRINTOUTS, UPLOADS, entries, newest, read_part, visible_path
 
@@ -49,7 +50,7 @@ class Tab:
         self._printouts.poll(now)
         printouts = {"printouts": list(self._printouts.names), "latest": self._printouts.latest()}
         # Pages of 1.0.0 use keys only if this says so.
-        self._channel.announce({**printouts, "hasKeys": True})
+        self._channel.announce({**printouts, "hasKeys": True, "hasClipboard": clipboard.is_available()})
         self._uploads.poll(now)
 
     def _handle(self, kind: int, request: Fields, data: bytes) -> tuple[Fields, bytes]:
@@ -59,12 +60,19 @@ class Tab:
                 return self._read(request)
             if kind == TO_HOST:
                 return self._write(request, data), b""
+            if kind == COPY:
+                return {}, clipboard.read_text()
+            if kind == PASTE:
+                clipboard.write_text(data)
+                return {}, b""
             if (kind, request["type"]) == (CONTROL, "acknowledge"):
                 return {}, b""
             if (kind, request["type"]) == (CONTROL, "language"):
                 save_portal_language(request["code"])
                 return {}, b""
             raise ValueError("unknown request")
+        except clipboard.TooLong:
+            return {"error": "too-long"}, b""
         except (OSError, KeyError, TypeError, ValueError, OverflowError) as error:
             logging.warning("a request of the tab failed: %r", error)
             if kind == TO_HOST:

@@ -1,7 +1,7 @@
 """The RDP channel "usher" to the portal's page (session-helper.js), through the API socket of xrdp-chansrv.
 
 A request is kind, token, length and body. Replies, which come in order, and announcements are "USHR", length and body.
-A body is a line of JSON, followed by file contents.
+A body is a line of JSON, followed by file contents or the clipboard's text.
 
 The gateway enforces a resource's transfer policy by the first two bytes of each RDP message, so the kinds are the
 clipboard's message types with the same effect. chansrv does not pass on where a message starts, so a client could hide
@@ -26,9 +26,9 @@ from typing import Any, Callable, NamedTuple
 
 from .changes import Changes, modified
 
-# Format List Response, File Contents Request and File Contents Response of MS-RDPECLIP.
-CONTROL, FROM_HOST, TO_HOST = 3, 8, 9
-MAX_REQUEST_BYTES = 256 * 1024
+# Format List, its Response, Format Data Request, File Contents Request and its Response of MS-RDPECLIP.
+PASTE, CONTROL, COPY, FROM_HOST, TO_HOST = 2, 3, 4, 8, 9
+MAX_REQUEST_BYTES = 1024 * 1024
 SOCKET_TIMEOUT = 10.0
 # Keys expire when they are not used, since the next connection may have a stricter policy.
 KEY_TIMEOUT = 120.0

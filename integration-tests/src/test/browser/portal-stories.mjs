@@ -7,13 +7,14 @@ import { compose, composeAccent } from "./input-method.mjs";
 import { restartAgent } from "./lab-hosts.mjs";
 import { movingAddress } from "./moving-address.mjs";
 import { changePassword } from "./new-password-steps.mjs";
+import { copyAnyText } from "./portal-clipboard-steps.mjs";
 import { awaitTerminal, desktopSize, run, type } from "./portal-desktop-steps.mjs";
 import { loseTheAddress, resizeWithoutBrokers } from "./portal-failover-steps.mjs";
 import { getHelp } from "./portal-help-steps.mjs";
 import { leaveIdle } from "./portal-idle-steps.mjs";
 import { change, inChromium, killPrimary, play } from "./portal-lab.mjs";
 import { signIn, site, step, until, visit } from "./portal-steps.mjs";
-import { closeNotice, composeBetweenKeys, composeInTerminal, pasteEmoji } from "./portal-text-steps.mjs";
+import { closeNotice, composeBetweenKeys, composeInTerminal } from "./portal-text-steps.mjs";
 import { logOffInTab, watchQuality } from "./portal-toolbar-steps.mjs";
 import {
   expectNoUploads, hearATone, helpHerself, transferFiles, useSpecialKeys, workInFirefox, workOnATablet
@@ -74,8 +75,8 @@ async function clipboardAndFiles(browser) {
   });
   await composeBetweenKeys(page, "desktop");
   await composeInTerminal(page);
-  await pasteEmoji(page);
   await transferFiles(page);
+  await copyAnyText(page);
 }
 
 async function resize(browser) {

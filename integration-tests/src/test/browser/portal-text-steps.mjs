@@ -1,4 +1,4 @@
-// Text from an input method, and emoji, on a real desktop: part of PortalStories.
+// Text from an input method on a real desktop: part of PortalStories.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,7 +8,7 @@ import { run, type } from "./portal-desktop-steps.mjs";
 import { picture, site, step, until } from "./portal-steps.mjs";
 
 // Returns what an action has entered into a text field on alice's desktop.
-async function entered(page, action) {
+export async function entered(page, action) {
   const [screen] = await screensOf(site.users.alice);
   await page.mouse.click(300, 260);
   await type(page, "LC_ALL=C.UTF-8 gxmessage -entry -buttons '' text > entry\n");
@@ -37,19 +37,6 @@ export function composeBetweenKeys(page, copied) {
       await page.keyboard.up("Shift");
     }), "a日本b한글C");
     assert.equal(await run(page, "alice", "echo $(xclip -o -sel c)"), copied);
-  });
-}
-
-export async function pasteEmoji(page) {
-  await step("text with an emoji is pasted; xrdp 0.9 gets a placeholder, and the page says so", async () => {
-    const [screen] = await screensOf(site.users.alice);
-    const isOld = (await screen.run("/usr/sbin/xrdp", "--version")).startsWith("xrdp 0.9");
-    await page.evaluate(() => navigator.clipboard.writeText("Danke 👍🏽!"));
-    await until("the desktop has the text", async () =>
-      await screen.ask("timeout", "5", "xclip", "-o", "-sel", "c") === (isOld ? "Danke \ufffd!" : "Danke 👍🏽!"));
-    if (isOld) {
-      await closeNotice(page, "can’t receive emoji");
-    }
   });
 }
 

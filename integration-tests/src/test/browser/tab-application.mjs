@@ -1,5 +1,6 @@
 // The tab follows an application while its window is covered, restored and maximized: TabStories.
 import assert from "node:assert/strict";
+import { copyBothWays } from "./clipboard-samples.mjs";
 import { compose } from "./input-method.mjs";
 import { inSession, onHost, open, signIn, withPage } from "./installed-site.mjs";
 import { awaitMatch, awaitWindow, watchCrashes } from "./tab-picture.mjs";
@@ -27,9 +28,10 @@ await withPage(async (page) => {
   await compose(page, "日本😀");
   await page.keyboard.press("x");
   await page.keyboard.press("Control+a");
-  // xrdp 0.9, as in Debian 12, cannot receive emoji.
+  // xrdp 0.9, as in Debian 12, cannot receive typed emoji.
   const expected = (await onHost("/usr/sbin/xrdp --version")).startsWith("xrdp 0.9") ? "日本\ufffdx" : "日本😀x";
   assert.equal(await inSession(user, "timeout 60 sh -c 'until xclip -o; do sleep 0.2; done'"), expected);
   await page.screenshot({ path: "target/pictures/tab-application.png" });
+  await copyBothWays(page, (line) => inSession(user, line));
   assert.deepEqual([...crashes, ...page.faults], []);
-}, { viewport: { width: 1100, height: 700 } });
+}, { viewport: { width: 1100, height: 700 }, permissions: ["clipboard-read", "clipboard-write"] });

@@ -64,18 +64,18 @@ function showLimits(limits) {
 
 /**
  * Transfers files over a connection until it ends.
- * @param {{ files: Provider, helperChannel: import("./session-helper.js").Channel }} host
+ * @param {{ files: Provider, helper: import("./session-helper.js").SessionHelper }} host
  * @param {{ session: string, blocked: string[], hasFuse: boolean, onClipboard(): void }} terms the last is called when
  *   the desktop's clipboard has got files
  * @param {AbortSignal} ended
  */
-export function transferFiles({ files: provider, helperChannel }, { session, blocked, hasFuse, onClipboard }, ended) {
+export function transferFiles({ files: provider, helper }, { session, blocked, hasFuse, onClipboard }, ended) {
   /** @param {string} direction */
   const isBlocked = (direction) => blocked.some((transfer) => transfer.endsWith(direction));
   const upload = isBlocked("to_host") ? "uploadBlocked" : undefined;
   const download = isBlocked("from_host") ? "downloadBlocked" : undefined;
   connection = { provider, obstacle: { upload: upload ?? (hasFuse ? undefined : "noFuse"), download }, onClipboard };
-  home = new HomeFolder(helperChannel, { session, blocked: { upload, download }, ended });
+  home = new HomeFolder(helper, { session, blocked: { upload, download }, ended });
   home.onAvailable = () => showLimits(HOME_LIMITS);
   showLimits(LIMITS);
   listen(provider);

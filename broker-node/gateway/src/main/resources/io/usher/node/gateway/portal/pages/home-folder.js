@@ -4,7 +4,6 @@ import { pickFile } from "./file-picker.js";
 import { downloadFile, uploadFiles, useLink } from "./home-transfers.js";
 import { dismiss } from "./notice.js";
 import { refusePrintout, showPrintout } from "./printouts.js";
-import { SessionHelper } from "./session-helper.js";
 import { language } from "./texts.js";
 
 const MAX_OFFERED = 5;
@@ -22,12 +21,12 @@ export class HomeFolder {
   onAvailable = () => {};
 
   /**
-   * @param {import("./session-helper.js").Channel} channel
+   * @param {import("./session-helper.js").SessionHelper} helper
    * @param {Omit<import("./home-transfers.js").Link, "helper">} terms
    */
-  constructor(channel, terms) {
+  constructor(helper, terms) {
     const { ended } = this.#terms = terms;
-    this.#helper = new SessionHelper(channel, ended);
+    this.#helper = helper;
     this.#helper.onStatus = (status) => this.#update(status).catch((error) => console.warn("printouts:", error));
     required("pick-file").addEventListener("click", () => this.#pick(), { signal: ended });
     ended.addEventListener("abort", () => {

@@ -3,7 +3,7 @@ import { byId } from "./dom.js";
 import { view } from "./ironrdp/element.js";
 import { setUpTouch } from "./touch.js";
 
-export { setClipboard, showDesktop } from "./ironrdp/connection.js";
+export { showDesktop } from "./ironrdp/connection.js";
 export { client, focusNewScreen, focusScreen, followsClipboard, hasFocus } from "./ironrdp/element.js";
 
 // Desktops are unusable below this, and are scaled down instead. RDP takes no more than the largest side.

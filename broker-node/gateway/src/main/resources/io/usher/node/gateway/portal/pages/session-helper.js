@@ -3,7 +3,7 @@ import { Reader, fourBytes, join, twoBytes } from "./ironrdp/bytes.js";
 import { TransferWindow } from "./transfer-window.js";
 
 /** @typedef {{ send(message: Uint8Array): void, onData(bytes: Uint8Array): void }} Channel */
-/** @typedef {{ printouts: string[], latest: string }} Status */
+/** @typedef {{ printouts: string[], latest: string, hasClipboard?: boolean }} Status */
 /** @typedef {{ name: string, isFolder: boolean, size: number }} Entry */
 /** @typedef {Record<string, any> & { data: Uint8Array<ArrayBuffer> }} Reply */
 /**
@@ -15,17 +15,17 @@ import { TransferWindow } from "./transfer-window.js";
  * @property {(error: Error) => void} reject
  */
 
-export const [CONTROL, FROM_HOST, TO_HOST] = [3, 8, 9];
+export const [PASTE, CONTROL, COPY, FROM_HOST, TO_HOST] = [2, 3, 4, 8, 9];
 const encoder = new TextEncoder();
 const MAGIC = encoder.encode("USHR");
 const HEADER = 8;
 const NEWLINE = 10;
-const MAX_REPLY_BYTES = 2 << 20;
+const MAX_REPLY_BYTES = 10 << 20;
 
 /** @param {Uint8Array} bytes */
 export const startsMessage = (bytes) => MAGIC.every((byte, at) => bytes[at] === byte);
 
-/** Failures are errors with the message "full", "denied", "interrupted" or "failed". */
+/** Failures are errors with the message "full", "denied", "too-long", "interrupted" or "failed". */
 export class SessionHelper {
   #channel;
   #ended;
@@ -40,6 +40,8 @@ export class SessionHelper {
   window = new TransferWindow();
   /** @type {(status: Status) => void} never called for a host without the helper */
   onStatus = () => {};
+  /** Called with each status of a helper that can reach the desktop's clipboard. */
+  onClipboard = () => {};
 
   /**
    * @param {Channel} channel
@@ -131,6 +133,9 @@ export class SessionHelper {
       // With another token, the helper has refused a request, and has dropped those behind it.
       reject(isSameToken ? [] : this.#unanswered.splice(0), "failed");
       this.onStatus(fields.status);
+      if (fields.status.hasClipboard) {
+        this.onClipboard();
+      }
     } else if (fields.error) {
       reject(this.#unanswered.splice(0, 1), fields.error);
     } else {

@@ -2,6 +2,7 @@
 import { pause } from "../api.js";
 import { awaitPicture } from "../first-picture.js";
 import { offerPrintout, refusePrintout } from "../printouts.js";
+import { SessionHelper } from "../session-helper.js";
 import { nextSocket } from "../socket.js";
 import { play } from "../speaker.js";
 import { provideSocket } from "./client-socket.js";
@@ -20,7 +21,7 @@ import { RemoteText } from "./remote-text.js";
  * @typedef {object} Connection
  * @property {HTMLCanvasElement} canvas
  * @property {import("../files.js").Provider} files
- * @property {import("../session-helper.js").Channel} helperChannel
+ * @property {SessionHelper} helper
  * @property {RemoteText} text
  * @property {Promise<void>} painted
  * @property {Promise<void>} clipboardReady
@@ -54,13 +55,6 @@ class Files extends ironRdp.RdpFileTransferProvider {
   }
 }
 
-/** @param {string} text */
-export async function setClipboard(text) {
-  const data = new ironRdp.Backend.ClipboardData();
-  data.addText("text/plain", text);
-  await session?.onClipboardPaste(data);
-}
-
 /**
  * Shows a desktop until its connection ends, or until "interruption" resolves.
  * @param {Request} request
@@ -87,7 +81,8 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
   const running = opened.then(() => run(config, () => {
     const painted = awaitPicture(canvas, end.signal);
     painted.then(() => end.signal.aborted || releaseStuckInput(send));
-    onConnected({ ...connection, painted, clipboardReady, helperChannel: stream.helperChannel });
+    const helper = new SessionHelper(stream.helperChannel, end.signal);
+    onConnected({ ...connection, painted, clipboardReady, helper });
   }));
   const reason = await Promise.race([ended, running.catch(protocolError), malformed.then(protocolError), interruption]);
   console.info("the connection has ended:", reason);

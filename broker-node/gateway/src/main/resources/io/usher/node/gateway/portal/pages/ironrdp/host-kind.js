@@ -2,7 +2,7 @@
  * Tells from a host's capabilities which text it can take, since RDP has no field for a server's name or version.
  *
  * Defect: xrdp 0.9 and 0.10.1 announce Unicode key events, but drop characters that the keyboard layout lacks. xrdp 0.9
- * also discards clipboard text that has a surrogate pair.
+ * also changes clipboard text, see helper-clipboard.js.
  * Remove when no supported xrdp does either.
  */
 

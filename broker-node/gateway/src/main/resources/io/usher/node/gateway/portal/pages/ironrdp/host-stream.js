@@ -95,8 +95,7 @@ export class HostStream {
     } else if (isMonitorReady(packet)) {
       this.#onClipboardReady();
     }
-    this.#text?.observe(packet);
-    return [packet];
+    return this.#text?.take(packet) ? [] : [packet];
   }
 }
 
