@@ -2,6 +2,7 @@
  * Uploads and downloads. Where no session helper serves the home folder, an upload is pasted from the desktop's
  * clipboard. Files that are copied there can be downloaded from any host.
  */
+import { warned } from "./disposable.js";
 import { required } from "./elements.js";
 import { HomeFolder } from "./home-folder.js";
 import { dismiss, notify } from "./notice.js";
@@ -58,8 +59,9 @@ export function setUpFiles() {
 
 /** @param {object} limits */
 function showLimits(limits) {
-  required("upload").title = `${text("upload")}. ${text("uploadLimit", limits)}`;
-  required("upload-limit").textContent = text("uploadLimit", limits);
+  const advice = warned(text("uploadLimit", limits));
+  required("upload").title = `${text("upload")}. ${advice}`;
+  required("upload-limit").textContent = advice;
 }
 
 /**
@@ -170,7 +172,7 @@ function showProgress({ fileIndex, bytesTransferred }) {
   const share = moved.reduce((sum, bytes) => sum + bytes) / files.reduce((sum, file) => sum + file.size, 0);
   if (isUpload && share === 1) {
     transfer = undefined;
-    notify(TOPIC, text("uploaded", describe(files)));
+    notify(TOPIC, warned(text("uploaded", describe(files))));
   } else {
     progress.update(share);
   }
