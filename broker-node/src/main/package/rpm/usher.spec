@@ -9,7 +9,7 @@ Requires: (java-17-headless or java-21-headless or java-25-headless or java-head
 Requires: bash, coreutils, findutils, grep, sed, python3, util-linux
 Requires(pre): shadow-utils
 Recommends: bash-completion, keepalived
-Suggests: xrdp, fuse3, iproute, xprop, xwininfo, openbox, tint2, wmctrl, zenity, librsvg2-tools
+Suggests: xrdp, fuse3, iproute, xprop, xwininfo, openbox, tint2, wmctrl, zenity, xclip, librsvg2-tools
 # Libraries of Java and their native code need nothing else, and are not for other packages.
 AutoReqProv: no
 
