@@ -46,6 +46,7 @@ public sealed interface Command
                 MarkHostOff,
                 MoveHost,
                 RecordHostIdentity,
+                AdoptClone,
                 PermitClone,
                 PermitPowerCall,
                 PromoteBroker,

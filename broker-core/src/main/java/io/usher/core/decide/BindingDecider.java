@@ -1,10 +1,12 @@
 package io.usher.core.decide;
 
+import io.usher.core.command.Answer;
 import io.usher.core.command.Answer.BindingAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.CreateBinding;
 import io.usher.core.command.DeleteBinding;
 import io.usher.core.command.RefusalReason;
+import io.usher.core.decide.clone.CloneRules;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Refusals;
 import io.usher.core.decide.common.Ruling;
@@ -86,9 +88,17 @@ final class BindingDecider {
     }
 
     private Ruling delete(DeleteBinding command) {
-        return view.bindings().find(command.host()).isPresent()
-                ? Ruling.done(new BindingRemoved(command.host()))
-                : Ruling.refuse(RefusalReason.BINDING_NOT_FOUND, "host", command.host());
+        Optional<Host> cleaned = view.host(command.host()).filter(host -> command.cleaned() && host.hasOwnersFiles());
+        if (cleaned.filter(Host::isFromTemplate).isPresent()) {
+            return CloneRules.refuse(cleaned.get(), "it cannot go to any other user; 'usher host reset' deletes it");
+        }
+        List<Event> events = new ArrayList<>();
+        view.bindings().find(command.host()).ifPresent(binding -> events.add(new BindingRemoved(binding.host())));
+        cleaned.ifPresent(
+                host -> events.add(OwnersFiles.changed(host.with(host.files().released(context.position())))));
+        return events.isEmpty()
+                ? Ruling.refuse(RefusalReason.BINDING_NOT_FOUND, "host", command.host())
+                : new Ruling(new Answer.Done(), events);
     }
 
     /** Bindings that are no longer used; one whose host has a live session is in use. */

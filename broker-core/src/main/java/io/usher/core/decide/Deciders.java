@@ -71,7 +71,9 @@ public final class Deciders {
             return Ruling.refuse(RefusalReason.FEATURE_LEVEL_TOO_LOW, "needed", command.needs(), "found", present);
         }
         Handler handler = HANDLERS.get(command.getClass().getSimpleName());
-        return Objects.requireNonNull(handler, "no decider lists this command").decide(view, context, command);
+        Ruling ruling =
+                Objects.requireNonNull(handler, "no decider lists this command").decide(view, context, command);
+        return OwnersFiles.complete(view, ruling);
     }
 
     private static SortedMap<String, Handler> byCommand(CommandTable<?>... tables) {

@@ -76,7 +76,7 @@ final class HostDecider {
     }
 
     private Ruling create(AddHost command) {
-        Host host = new Host(
+        Host added = new Host(
                 command.id(),
                 command.pool(),
                 command.settings(),
@@ -86,6 +86,7 @@ final class HostDecider {
                         command.settings().agentlessAddress().orElseThrow()),
                 new HostStatus(HostState.LOST, context.now(), Load.NONE, 0),
                 context.position());
+        Host host = OwnersFiles.returned(view, added);
         return Ruling.answer(new HostAnswer(host), new HostChanged(host, HostChange.CREATED));
     }
 
@@ -176,7 +177,8 @@ final class HostDecider {
                 context.position(),
                 Optional.empty(),
                 host.power(),
-                host.trust());
+                host.trust(),
+                host.knownFiles());
         events.add(new HostChanged(moved, HostChange.CREATED));
         return enrolled.moving(command.pool(), events);
     }

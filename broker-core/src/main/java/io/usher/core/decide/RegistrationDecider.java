@@ -22,6 +22,7 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Rules of a host's registration. A repeated registration of the same agent keeps its incarnation; a new agent, and any
@@ -56,11 +57,14 @@ final class RegistrationDecider {
         if (host.isFromTemplate() && host.machine().isEmpty()) {
             return CloneRules.refuse(host, "it has no machine yet; give this one another id");
         }
-        if (command.isInForce(host)) {
+        if (command.isInForce(host, view.applied())) {
             return Ruling.answer(new HostAnswer(host));
         }
         boolean sameLife = host.isUp() && host.registration().agentInstance().equals(command.agentInstance());
-        return sameLife ? move(host, command) : renew(host, command);
+        Recollection recalled = new Recollection(view, context, host, command.memory());
+        Ruling registered =
+                sameLife && !recalled.voidsTickets() ? move(recalled.host(), command) : renew(recalled.host(), command);
+        return with(registered, recalled);
     }
 
     private static Ruling inOtherPool(RegisterHost command, PoolId pool) {
@@ -85,13 +89,21 @@ final class RegistrationDecider {
                 registration(command),
                 begun(Optional.empty()),
                 context.position());
-        Ruling created = answer(host, HostChange.CREATED);
+        Recollection recalled = new Recollection(view, context, OwnersFiles.returned(view, host), command.memory());
+        Ruling created = answer(recalled.host(), HostChange.CREATED);
         // The binding of a removed host is of no use to its owner in another pool.
         boolean moved = view.bindings()
                 .find(command.id())
                 .filter(binding -> !binding.pool().equals(command.pool()))
                 .isPresent();
-        return moved ? created.with(new BindingRemoved(command.id())) : created;
+        return with(moved ? created.with(new BindingRemoved(command.id())) : created, recalled);
+    }
+
+    private static Ruling with(Ruling ruling, Recollection recalled) {
+        return new Ruling(
+                ruling.reply(),
+                Stream.concat(ruling.events().stream(), recalled.events().stream())
+                        .toList());
     }
 
     private Ruling renew(Host host, RegisterHost command) {

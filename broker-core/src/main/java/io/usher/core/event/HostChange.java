@@ -27,5 +27,7 @@ public enum HostChange {
     /** The outcome of a logon was recorded or forgotten, without a change of health. */
     LOGON_HISTORY_CHANGED,
     /** Its trusted identity changed, or the one that it presents. */
-    IDENTITY_CHANGED
+    IDENTITY_CHANGED,
+    /** It has, or may have, the files of an owner, or no longer has them. */
+    FILES_CHANGED
 }

@@ -38,7 +38,13 @@ public final class DuePower {
     public static Optional<PowerAction> action(BrokerView view, Host host, LogTime now) {
         return host.power()
                 .flatMap(power -> power.dueAction(now))
-                .filter(action -> PowerAction.REQUESTS.contains(action) || !CloneRules.isRestored(view, host));
+                .filter(action -> PowerAction.REQUESTS.contains(action) || !CloneRules.isRestored(view, host))
+                .filter(action -> !awaitsReport(view, host));
+    }
+
+    /** Whether the deletion of the host's machine waits for a load that its agent has measured after the order. */
+    public static boolean awaitsReport(BrokerView view, Host host) {
+        return CloneRules.awaitsReport(view, host);
     }
 
     /** Whether the primary should ask the host's driver if its machine is off. */

@@ -23,6 +23,9 @@ import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
+import io.usher.core.model.health.HealthReport;
+import io.usher.core.model.health.HomeLocation;
+import io.usher.core.model.health.HostFindings;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
@@ -55,6 +58,10 @@ final class SimulatedPool {
 
     /** 1970-01-05. */
     private static final Duration FIRST_MONDAY = Duration.ofDays(4);
+
+    /** With home folders on their own disks, hosts would not be reset. */
+    private static final HealthReport HEALTHY =
+            new HealthReport(List.of(), List.of(), new HostFindings(Optional.of(HomeLocation.REMOTE), false));
 
     private final Broker broker = Broker.empty();
     private final int bootMinutes;
@@ -142,7 +149,12 @@ final class SimulatedPool {
         require(
                 minute,
                 new ReportInventory(
-                        id, view().host(id).orElseThrow().incarnation(), nextEpoch(id), view().applied(), entries));
+                                id,
+                                view().host(id).orElseThrow().incarnation(),
+                                nextEpoch(id),
+                                view().applied(),
+                                entries)
+                        .with(HEALTHY));
     }
 
     private long nextEpoch(HostId id) {

@@ -8,6 +8,7 @@ import io.usher.core.model.health.HealthState;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolSettings;
+import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
 
@@ -19,14 +20,19 @@ public final class HostEvaluation {
     /** The host's verdict, with its score when it may take a session. */
     public static CandidateVerdict of(Candidate candidate, PoolSettings settings, FeatureLevel level) {
         Verdict verdict = filter(candidate, settings, settings.dedication().isOn());
-        if (candidate.host().isPersonal() && (verdict.isPlaceable() || verdict == Verdict.OFF)) {
+        Host host = candidate.host();
+        boolean isHeld = host.hasOwnersFiles() || host.isWrongKind(settings, level);
+        if (isHeld && (verdict.isPlaceable() || verdict == Verdict.OFF)) {
             verdict = Verdict.NOT_RESET;
+        }
+        if (verdict.isPlaceable() && level.covers(FeatureLevel.HOME_FOLDERS) && isUnchecked(host)) {
+            verdict = Verdict.STARTING;
         }
         if (!verdict.isPlaceable()) {
             return new CandidateVerdict(candidate.id(), verdict, 0, ScoreTerms.NONE);
         }
         if (verdict == Verdict.ELIGIBLE && settings.powerPolicy().isAutomatic()) {
-            verdict = underAutoPower(candidate.host());
+            verdict = underAutoPower(host);
         }
         PlacementMethod method = PlacementMethod.of(settings.methodInEffect(level));
         ScoreTerms terms = method.terms(candidate, settings);
@@ -71,6 +77,14 @@ public final class HostEvaluation {
             return Verdict.LOGONS_PENDING;
         }
         return isLastResort(candidate) ? Verdict.DEMOTED : Verdict.ELIGIBLE;
+    }
+
+    /** Only its first inventory says whether a new clone has its home folders. */
+    private static boolean isUnchecked(Host host) {
+        return host.status().epoch() == 0
+                && host.cloned()
+                        .filter(clone -> clone.stage() != CloneStage.PROVEN)
+                        .isPresent();
     }
 
     private static boolean isLastResort(Candidate candidate) {

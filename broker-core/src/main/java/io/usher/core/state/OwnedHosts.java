@@ -2,10 +2,12 @@ package io.usher.core.state;
 
 import io.usher.core.model.LogTime;
 import io.usher.core.model.host.BindingOwner;
+import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +29,12 @@ public interface OwnedHosts {
 
     /** Whether the owner is of the kind to which the pool's hosts are dedicated. */
     boolean isInForce(Pool pool, HostId host);
+
+    /** See {@link Host#doubted}. */
+    default Host doubted(Pool pool, Host host) {
+        PoolSettings settings = pool.settings();
+        return host.doubted(settings.dedication().isOn() && !isInForce(pool, host.id()), settings.powerPolicy());
+    }
 
     /** Bindings that were unused for the retention time of their pool, in order of time and host. */
     List<HostBinding> due(LogTime now, int limit);

@@ -19,7 +19,7 @@ public record SeatUse(long seats, long taken) {
     public static SeatUse of(BrokerView view, Host host) {
         Pool pool = view.pool(host.pool()).orElseThrow();
         long sessions = view.seats(host.id()).taken();
-        if (host.isPersonal()) {
+        if (host.hasOwnersFiles() || host.isWrongKind(pool.settings(), view.featureLevel())) {
             return new SeatUse(1, 1);
         }
         boolean isOneSeat =

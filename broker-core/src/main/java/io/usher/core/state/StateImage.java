@@ -29,7 +29,10 @@ import io.usher.core.state.answer.RememberedAnswer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The whole replicated state at one position, immutable and in a fixed order: the content of a snapshot and the input
@@ -125,10 +128,7 @@ public record StateImage(
                 old.changed()));
         image.brokers = List.of();
         image.pools = pools.stream().map(this::paused).toList();
-        image.hosts = hosts.stream()
-                .map(host ->
-                        host.power().map(HostPower::restored).map(host::with).orElse(host))
-                .toList();
+        image.hosts = doubtedHosts();
         image.security = secured.withoutTokens();
         image.sessions = sessions.stream()
                 .map(session -> session.with(session.status().withoutAction(), session.changed()))
@@ -143,6 +143,25 @@ public record StateImage(
         image.waiting = WaitingImage.EMPTY;
         image.notifications = notifications.withoutPending();
         return image.withoutAnswers().build();
+    }
+
+    private List<Host> doubtedHosts() {
+        if (site.filter(old -> old.featureLevel().covers(FeatureLevel.KEPT_MACHINES))
+                .isEmpty()) {
+            return hosts.stream()
+                    .map(host -> host.power()
+                            .map(HostPower::restored)
+                            .map(host::with)
+                            .orElse(host))
+                    .toList();
+        }
+        SortedMap<PoolId, Pool> byId = new TreeMap<>();
+        pools.forEach(pool -> byId.put(pool.id(), pool));
+        Bindings owners = new Bindings(byId);
+        bindings.forEach(owners::put);
+        return hosts.stream()
+                .map(host -> owners.doubted(Objects.requireNonNull(byId.get(host.pool())), host))
+                .toList();
     }
 
     /** Machines may have been created, used or deleted since this image was taken. */

@@ -48,7 +48,7 @@ final class BindingCommands {
     }
 
     Command delete() {
-        return new DeleteBinding(chance.oneOf(Names.HOSTS));
+        return new DeleteBinding(chance.oneOf(Names.HOSTS), chance.percent(50));
     }
 
     /** Somebody who owns a host asks for it; rather one whose host is gone, which is rare. */

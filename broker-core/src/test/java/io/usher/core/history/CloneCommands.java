@@ -1,5 +1,6 @@
 package io.usher.core.history;
 
+import io.usher.core.command.AdoptClone;
 import io.usher.core.command.Command;
 import io.usher.core.command.ControlHostPower;
 import io.usher.core.command.EnrollClone;
@@ -11,6 +12,7 @@ import io.usher.core.command.ReviewPower;
 import io.usher.core.command.UpdatePool;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
@@ -46,6 +48,9 @@ final class CloneCommands {
         }
         List<Host> clones =
                 view.hosts().stream().filter(host -> host.cloned().isPresent()).toList();
+        if (chance.percent(3)) {
+            return new AdoptClone(new HostId(pool + "-001"), pool, identity(view), Optional.empty());
+        }
         if (clones.isEmpty() || chance.percent(25)) {
             return chance.percent(90) ? new ReviewPower(List.of()) : new ResumePool(pool);
         }
@@ -56,10 +61,7 @@ final class CloneCommands {
         LogPosition order = host.power().orElseThrow().order();
         HostClone clone = host.cloned().orElseThrow();
         if (clone.identity().isEmpty()) {
-            long number = view.applied().index();
-            CloneIdentity identity = new CloneIdentity(
-                    new Machine("kvm:clone" + number), "%08x-0000-4000-8000-000000000000".formatted(number));
-            return new PermitClone(host.id(), order, identity, TOKEN, Duration.ofSeconds(1));
+            return new PermitClone(host.id(), order, identity(view), TOKEN, Duration.ofSeconds(1));
         }
         if (host.powerState() == PowerState.CREATING
                 || host.power().orElseThrow().isGoingDown()) {
@@ -71,6 +73,12 @@ final class CloneCommands {
         return host.isUp() && chance.percent(20)
                 ? new ControlHostPower(host.id(), PowerAction.RESET)
                 : new RegisterHost(host.id(), host.pool(), "clone", host.id() + ":3389", HostSettings.DEFAULTS);
+    }
+
+    private static CloneIdentity identity(BrokerView view) {
+        long number = view.applied().index();
+        return new CloneIdentity(
+                new Machine("kvm:clone" + number), "%08x-0000-4000-8000-000000000000".formatted(number));
     }
 
     private Command giveTemplate(BrokerView view, PoolId pool) {

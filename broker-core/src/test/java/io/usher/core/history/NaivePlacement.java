@@ -1,5 +1,7 @@
 package io.usher.core.history;
 
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.broker.Site;
 import io.usher.core.model.decision.Verdict;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostCounter;
@@ -16,6 +18,7 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.pool.SeatCost;
+import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.power.PowerState;
@@ -93,6 +96,9 @@ final class NaivePlacement {
 
     /** The verdict on a host for its owner. */
     static Verdict ofOwner(StateImage image, Host host, UserName user) {
+        if (isWrongKind(image, host)) {
+            return Verdict.NOT_RESET;
+        }
         Verdict verdict = NaiveLaunches.forUser(
                 image, user, host.id(), closed(host).orElseGet(() -> verdictOfOwn(image, host, true)));
         boolean isPlaceable = verdict == Verdict.ELIGIBLE || verdict == Verdict.DEMOTED;
@@ -124,7 +130,25 @@ final class NaivePlacement {
             }
         }
         Verdict verdict = verdictOfOwn(image, host, false);
-        return host.isPersonal() && (verdict.isPlaceable() || verdict == Verdict.OFF) ? Verdict.NOT_RESET : verdict;
+        boolean isHeld = host.hasOwnersFiles() || isWrongKind(image, host);
+        if (isHeld && (verdict.isPlaceable() || verdict == Verdict.OFF)) {
+            return Verdict.NOT_RESET;
+        }
+        boolean isUnchecked = host.status().epoch() == 0
+                && host.cloned()
+                        .filter(clone -> clone.stage() != CloneStage.PROVEN)
+                        .isPresent();
+        return verdict.isPlaceable() && isUnchecked && level(image).covers(FeatureLevel.HOME_FOLDERS)
+                ? Verdict.STARTING
+                : verdict;
+    }
+
+    static boolean isWrongKind(StateImage image, Host host) {
+        return host.isWrongKind(Recount.pool(image, host.pool()).settings(), level(image));
+    }
+
+    private static FeatureLevel level(StateImage image) {
+        return image.site().map(Site::featureLevel).orElse(FeatureLevel.FIRST);
     }
 
     /** What is left to say of a host that is open and, where hosts have owners, one's own. */

@@ -124,7 +124,10 @@ final class NotificationsAreSentOnce implements Invariant {
                 .toList();
         int taken = open.stream().mapToInt(host -> taken(image, host)).sum();
         int seats = open.stream()
-                .mapToInt(host -> isDedicated(image, host) || host.isPersonal() ? 1 : Recount.seats(image, host))
+                .mapToInt(host ->
+                        isDedicated(image, host) || host.hasOwnersFiles() || NaivePlacement.isWrongKind(image, host)
+                                ? 1
+                                : Recount.seats(image, host))
                 .sum();
         return seats > 0 ? 100 * taken / seats : hosts.isEmpty() ? 0 : 100;
     }
@@ -133,7 +136,7 @@ final class NotificationsAreSentOnce implements Invariant {
     private static int taken(StateImage image, Host host) {
         int sessions = Recount.taken(image, host.id());
         boolean isOwned = NaiveBindings.isTaken(image, host.pool(), host.id());
-        if (host.isPersonal()) {
+        if (host.hasOwnersFiles() || NaivePlacement.isWrongKind(image, host)) {
             return 1;
         }
         return isDedicated(image, host) ? Math.min(1, sessions + (isOwned ? 1 : 0)) : sessions;

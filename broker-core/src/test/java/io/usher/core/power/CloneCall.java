@@ -34,7 +34,8 @@ final class CloneCall {
         IGNORES_THE_MARK,
         TRUSTS_THE_DRIVER,
         DELETES_WITHOUT_PERMIT,
-        KEEPS_ITS_OWN_IDENTITY
+        KEEPS_ITS_OWN_IDENTITY,
+        SEARCHES_NO_DESKTOPS
     }
 
     private enum Driver {

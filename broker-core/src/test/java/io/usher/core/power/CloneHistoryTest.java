@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.usher.core.command.ResumePool;
+import io.usher.core.model.LogPosition;
+import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.HostClone;
+import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.power.PowerAction;
+import io.usher.core.model.power.PowerCause;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.power.CloneCall.Bug;
 import java.time.Duration;
@@ -23,14 +27,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Random histories of pools with templates: users, updates, failovers, late and lying drivers, machines that vanish,
- * recycled ids, and restores from an older backup. See {@link CloneWorld}.
+ * recycled ids, restores from an older backup, and rollbacks of all brokers. See {@link CloneWorld}.
  *
  * <p>{@code -Dusher.seed=N} runs one history, {@code -Dusher.histories=N} more.
  */
 class CloneHistoryTest {
     private static final int HISTORIES =
             System.getProperty("usher.seed") == null ? Integer.getInteger("usher.histories", 15) : 1;
-    private static final int STEPS = 6_000;
+    private static final int STEPS = 9_000;
 
     /** Each takes away one of the rules on which the guarantees rest. */
     @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
@@ -42,9 +46,35 @@ class CloneHistoryTest {
         DELETION_OVERTAKES_A_CREATION(Hypervisor.LEAKED, clones(clone -> clone.withCreation(Optional.empty()))),
         RELEASED_DESKTOP_COUNTS_AS_UNUSED(
                 Hypervisor.HAS_OWNER,
-                farm -> farm.tamper(power ->
-                        power.state() == PowerState.OFF && power.isPersonal() ? power.with(MachineUse.CLEAN) : power)),
+                farm -> farm.tamperWithHosts(host -> host.isPersonal() && host.isReady()
+                        ? host.with(host.power().orElseThrow().with(MachineUse.CLEAN))
+                                .with(host.files().released(LogPosition.NONE))
+                        : host)),
         RESTORED_POOL_GOES_ON(Hypervisor.TOO_MANY, PlantedBug::resumeAtOnce),
+        AGENT_FORGETS_ITS_USERS(
+                Hypervisor.HAS_OWNER,
+                farm -> farm.hypervisor()
+                        .allGuests()
+                        .forEach(guest -> guest.disk().forget())),
+        DELETION_DOES_NOT_WAIT_FOR_THE_AGENT(
+                Hypervisor.HAS_OWNER,
+                farm -> farm.tamper(power -> power.state() == PowerState.DELETING && power.cause() == PowerCause.IDLE
+                        ? power.in(power.state(), PowerCause.LOG_OFF, power.since(), power.order())
+                        : power)),
+        SILENT_CLONE_IS_NOT_ASKED(Hypervisor.HAS_OWNER, farm -> farm.tamper(PlantedBug::deletedUnasked)),
+        HOME_FOLDERS_COUNT_AS_UNUSED(
+                Hypervisor.HAS_OWNER,
+                farm -> farm.tamperWithHosts(host -> host.pool().value().equals("local") && host.isReady()
+                        ? host.with(host.power().orElseThrow().with(MachineUse.CLEAN))
+                        : host)),
+        RELEASED_HOST_IS_FREE(
+                Guest.USED_BEFORE,
+                farm -> farm.tamperWithHosts(host ->
+                        host.isFromTemplate() ? host : host.with(host.files().released(LogPosition.NONE)))),
+        LINKED_CLONE_BECOMES_PERSONAL(
+                Guest.LINKED_DESKTOP,
+                clones(clone -> clone.stage() == CloneStage.PROVEN ? clone.withPersonal(true) : clone)),
+        RESTORED_SITE_SEARCHES_NO_DESKTOPS(CloneWorld.NOT_RETURNED, Bug.SEARCHES_NO_DESKTOPS),
         FAILED_CLONE_IS_NEVER_DELETED(
                 CloneWorld.NOT_CONVERGED,
                 farm -> farm.tamper(power -> power.hasFailed(PowerAction.DELETE)
@@ -70,6 +100,19 @@ class CloneHistoryTest {
         private static Consumer<Farm> clones(UnaryOperator<HostClone> change) {
             return farm -> farm.tamper(
                     power -> power.cloned().map(change).map(power::with).orElse(power));
+        }
+
+        private static HostPower deletedUnasked(HostPower power) {
+            boolean isAsked = power.state() == PowerState.STARTING
+                    && power.use() == MachineUse.CLEAN
+                    && (power.cause() == PowerCause.TEMPLATE || power.cause() == PowerCause.FAILURE)
+                    && power.cloned()
+                            .filter(clone -> clone.stage() == CloneStage.PROVEN)
+                            .isPresent();
+            return isAsked
+                    ? power.in(PowerState.DELETING, power.cause(), power.since(), power.order())
+                            .withStopRequested(true)
+                    : power;
         }
 
         private static void resumeAtOnce(Farm farm) {

@@ -2,13 +2,22 @@ package io.usher.core.power;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.command.Answer;
 import io.usher.core.command.ControlHostPower;
+import io.usher.core.command.DeleteBinding;
 import io.usher.core.command.EndSession;
 import io.usher.core.command.ExpireQueue;
 import io.usher.core.command.MarkHostLost;
+import io.usher.core.decide.clone.CloneRules;
+import io.usher.core.forecast.DuePower;
+import io.usher.core.model.host.BindingOwner;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.pool.DedicationMode;
+import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.PowerAction;
+import io.usher.core.model.power.PowerState;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.state.StateImage;
@@ -17,14 +26,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** One random history of pools with templates. The machines judge it: see {@link Hypervisor} and {@link Guest}. */
 final class CloneWorld {
     static final String NOT_CONVERGED = "has not converged";
+    static final String NOT_RETURNED = "has not come back to its owner";
 
-    private static final List<String> POOLS = List.of("clean", "own", "shared");
+    private static final List<String> POOLS = List.of("clean", "local", "own", "shared");
+    private static final List<String> RESOURCES = List.of("clean", "desk", "local", "own", "shared");
     private static final List<String> TEMPLATES = List.of("one", "two", Hypervisor.BROKEN);
     private static final int MAX = 3;
 
@@ -36,7 +48,9 @@ final class CloneWorld {
     private final CloneCall.Bug bugOfPrimary;
     private final Consumer<Farm> bugOfCore;
     private StateImage backup;
+    private StateImage snapshot;
     private boolean isRestored;
+    private boolean isRolledBack;
 
     CloneWorld(long seed, CloneCall.Bug bugOfPrimary, Consumer<Farm> bugOfCore) {
         this.bugOfPrimary = bugOfPrimary;
@@ -44,21 +58,25 @@ final class CloneWorld {
         random = new Random(seed);
         String power = "stopDelay=" + random.nextInt(5) + "s startTimeout=" + (20 + random.nextInt(300))
                 + "s spareSeats=" + random.nextInt(2) + " minHosts=" + random.nextInt(4) / 3;
-        farm.templatePool("clean", MAX, "", power + " resetAfterLogOff=true")
+        if (random.nextInt(5) == 0) {
+            farm.withoutMemory();
+        }
+        farm.pool("desk", 2, "dedicated=USER")
+                .templatePool("local", MAX, "maxSessions=2 disposableHomes=false", power)
+                .templatePool("clean", MAX, "", power + " resetAfterLogOff=true")
                 .templatePool("own", MAX, "dedicated=USER", power)
                 .templatePool("shared", MAX, "maxSessions=2", power)
                 .review();
         backup = farm.view().image();
+        snapshot = backup;
     }
 
     Farm run(int steps) {
         for (int step = 0; step < steps; step++) {
-            List<Host> hosts = List.copyOf(farm.view().hosts());
-            if (hosts.isEmpty()) {
-                administer(any(POOLS));
-                farm.review();
+            if (random.nextInt(150) == 0) {
+                disaster();
             } else {
-                step(any(hosts));
+                step(any(List.copyOf(farm.view().hosts())));
             }
             bugOfCore.accept(farm);
             check();
@@ -73,19 +91,27 @@ final class CloneWorld {
         }
     }
 
+    /** Brokers that were rolled back go on creating machines until an agent tells them. */
     private void checkMaximum() {
+        if (isRolledBack) {
+            return;
+        }
         POOLS.forEach(pool -> assertThat(hypervisor.count(new PoolId(pool)))
                 .as(Hypervisor.TOO_MANY)
                 .isLessThanOrEqualTo(MAX));
     }
 
     private void step(Host host) {
-        Optional<Guest> guest = hypervisor.guests().stream()
-                .filter(known -> known.id.equals(host.id()))
-                .findFirst();
+        Optional<Guest> guest = farm.guestOf(host.id());
         switch (random.nextInt(20)) {
             case 0, 1 -> farm.review();
-            case 2, 3, 4, 5 -> CloneCall.due(farm, host.id(), bugOfPrimary).ifPresent(calls::add);
+            case 2, 3, 4, 5 -> {
+                if (host.isFromTemplate()) {
+                    CloneCall.due(farm, host.id(), bugOfPrimary).ifPresent(calls::add);
+                } else {
+                    farm.drive(host.id());
+                }
+            }
             case 6, 7, 8, 9, 10, 11 -> callDriver();
             case 12, 13, 14, 15 -> guest.ifPresent(Guest::speak);
             case 16 -> farm.arrive();
@@ -112,13 +138,13 @@ final class CloneWorld {
     }
 
     private void people(Host host, Optional<Guest> guest) {
-        switch (random.nextInt(20)) {
+        switch (random.nextInt(21)) {
             case 0, 1, 2, 3, 4, 5, 6 ->
-                farm.tell("AssignSession user=u" + random.nextInt(3) + " resource=" + any(POOLS)
+                farm.tell("AssignSession user=u" + random.nextInt(3) + " resource=" + any(RESOURCES)
                         + (random.nextBoolean() ? " mayWait=60s" : ""));
             case 7, 8, 9, 10, 11, 12 -> guest.ifPresent(Guest::logOffAll);
             case 13 -> guest.ifPresent(Guest::disconnectAll);
-            case 14 -> farm.tell("DeleteBinding host=" + host.id());
+            case 14 -> release(host, guest);
             case 15 ->
                 farm.tell("ControlHostLogons host=" + host.id() + " control="
                         + (random.nextInt(6) == 0 ? "DRAIN" : "ENABLED"));
@@ -133,7 +159,8 @@ final class CloneWorld {
                     }
                 }
             }
-            default -> administer(host.pool().value());
+            case 18 -> guest.filter(known -> random.nextInt(4) == 0).ifPresent(known -> bind(host, known));
+            default -> administer(any(POOLS));
         }
     }
 
@@ -141,39 +168,113 @@ final class CloneWorld {
         switch (random.nextInt(8)) {
             case 0, 1 -> farm.setTemplate(pool, Optional.of(any(TEMPLATES)), random.nextInt(4) == 0 ? 1 : MAX);
             case 2 -> farm.setTemplate(pool, Optional.of("one").filter(kept -> random.nextInt(3) > 0), MAX);
-            case 3 -> backup = farm.view().image();
-            case 4 -> {
-                if (random.nextInt(4) == 0) {
-                    restore();
-                }
-            }
+            case 3 ->
+                farm.dedicate(
+                        any(List.of("own", "shared")), random.nextBoolean() ? DedicationMode.USER : DedicationMode.OFF);
             default -> resume();
         }
     }
 
-    /**
-     * The old site's brokers are dead, and so are their calls. Agents reach the new one before any power is changed.
-     */
+    private void bind(Host host, Guest guest) {
+        String user = "u" + random.nextInt(3);
+        if (farm.tell("CreateBinding pool=" + host.pool() + " host=" + host.id() + " ownerMode=USER ownerName=" + user)
+                instanceof Answer) {
+            guest.disk().bindByHand(user);
+        }
+    }
+
+    private void release(Host host, Optional<Guest> guest) {
+        boolean isCleaned =
+                !host.isFromTemplate() && farm.view().sessionsOn(host.id()).isEmpty() && random.nextBoolean();
+        if (isCleaned) {
+            guest.orElseThrow().disk().removeFiles();
+        }
+        farm.apply(new DeleteBinding(host.id(), isCleaned));
+    }
+
+    private void disaster() {
+        switch (random.nextInt(6)) {
+            case 0 -> backup = farm.view().image();
+            case 1, 2, 3 -> {
+                if (farm.view().hosts().stream().noneMatch(this::isBeingErased)) {
+                    snapshot = farm.view().image();
+                }
+            }
+            case 4 -> {
+                if (random.nextBoolean()) {
+                    restore();
+                }
+            }
+            default -> {
+                if (farm.agentsRemember()) {
+                    rollBack();
+                }
+            }
+        }
+    }
+
+    /** The limit that the manual names: brokers that are rolled back finish an erasure that they had begun. */
+    private boolean isBeingErased(Host host) {
+        return host.power()
+                .filter(power -> power.stopRequested()
+                        || power.state() == PowerState.RESETTING
+                        || (power.state() == PowerState.DELETING && !DuePower.awaitsReport(farm.view(), host)))
+                .isPresent();
+    }
+
     private void restore() {
+        farm.restore(backup);
+        snapshot = farm.view().image();
+        List<Guest> madeSince = hypervisor.forgottenGuests();
+        loseHistory();
+        if (!farm.agentsRemember()) {
+            // The backup does not know who has got which host since, so its bindings need an administrator's check.
+            List.copyOf(farm.view().bindings().all()).forEach(binding -> farm.apply(new DeleteBinding(binding.host())));
+        } else if (random.nextBoolean()) {
+            pass(2, Duration.ofMinutes(1), () -> {});
+            madeSince.forEach(this::checkReturned);
+        }
+    }
+
+    private void checkReturned(Guest guest) {
+        Pool pool = farm.view().pool(guest.pool).orElseThrow();
+        if (pool.settings().dedication().isOn()
+                && pool.settings().powerPolicy().template().isPresent()) {
+            guest.disk()
+                    .owner()
+                    .ifPresent(owner -> assertThat(farm.view()
+                                    .bindings()
+                                    .of(pool.id(), new BindingOwner(DedicationMode.USER, owner.value())))
+                            .as("%s %s", guest.id, NOT_RETURNED)
+                            .isPresent());
+        }
+    }
+
+    /** Half of the machines are off, and cannot tell what has happened. */
+    private void rollBack() {
+        hypervisor.allGuests().filter(guest -> random.nextBoolean()).forEach(Guest::crash);
+        farm.rollBack(snapshot);
+        hypervisor.rolledBack();
+        isRolledBack = true;
+        loseHistory();
+    }
+
+    /** The former brokers are dead, and so are their calls. */
+    private void loseHistory() {
         calls.clear();
         stalled.clear();
-        farm.restore(backup);
         isRestored = true;
-        for (Host host : List.copyOf(farm.view().hosts())) {
-            farm.apply(new MarkHostLost(host.id(), host.incarnation(), Duration.ofMinutes(1)));
+        farm.after(Duration.ofMinutes(2 + random.nextInt(20)));
+        if (bugOfPrimary != CloneCall.Bug.SEARCHES_NO_DESKTOPS) {
+            hypervisor.searchDesktops();
         }
-        hypervisor.guests().forEach(guest -> {
-            guest.logOffAll();
-            guest.speak();
-        });
-        // The backup does not know who has got which desktop since, so its bindings need an administrator's check.
-        List.copyOf(farm.view().bindings().all()).forEach(binding -> farm.tell("DeleteBinding host=" + binding.host()));
     }
 
     private void resume() {
         hypervisor.deleteUnknown();
         POOLS.forEach(pool -> farm.accept("ResumePool id=" + pool));
         isRestored = false;
+        isRolledBack = false;
     }
 
     private void troubles(Host host, Optional<Guest> guest) {
@@ -204,13 +305,15 @@ final class CloneWorld {
         if (isRestored) {
             resume();
         }
+        farm.dedicate("own", DedicationMode.USER);
+        farm.dedicate("shared", DedicationMode.OFF);
         for (String pool : POOLS) {
             farm.setTemplate(pool, Optional.of("two"), MAX);
             farm.accept("ControlPoolLogons pool=" + pool + " control=ENABLED");
         }
         pass(8, Duration.ofMinutes(20), this::deleteKeptMachines);
         List<String> users = POOLS.stream()
-                .flatMap(pool -> IntStream.range(0, pool.equals("shared") ? 2 * MAX : MAX)
+                .flatMap(pool -> IntStream.range(0, Set.of("local", "shared").contains(pool) ? 2 * MAX : MAX)
                         .mapToObj(seat -> pool + "-" + seat))
                 .toList();
         pass(
@@ -223,7 +326,8 @@ final class CloneWorld {
         pass(6, Duration.ofMinutes(5), () -> hypervisor.guests().forEach(Guest::logOffAll));
         assertThat(hypervisor.count(new PoolId("own"))).as("personal desktops").isEqualTo(MAX);
         assertThat(farm.view().hosts().stream()
-                        .filter(host -> !host.isPersonal())
+                        .filter(host ->
+                                !host.isPersonal() && !host.pool().value().equals("local"))
                         .flatMap(host -> host.cloned().stream()))
                 .as("%s: %s", NOT_CONVERGED, states())
                 .hasSizeLessThanOrEqualTo(2)
@@ -234,12 +338,22 @@ final class CloneWorld {
         hypervisor.guests().forEach(Guest::logOffAll);
         for (Host host : List.copyOf(farm.view().hosts())) {
             farm.tell("DeleteBinding host=" + host.id());
-            if (host.isPersonal() || hypervisor.isRecreated(host)) {
+            if (host.isFromTemplate()
+                    && (CloneRules.isKept(farm.view(), host) || hypervisor.isRecreated(host) || isMute(host))) {
                 List.copyOf(farm.view().sessionsOn(host.id()))
                         .forEach(session -> farm.apply(new EndSession(session.id())));
                 hypervisor.reset(farm.host(host.id().value()));
             }
         }
+    }
+
+    /** A clone that has worked and no longer starts is not deleted unasked. */
+    private boolean isMute(Host host) {
+        return host.powerState() == PowerState.FAILED
+                && host.cloned()
+                        .filter(clone -> clone.stage() == CloneStage.PROVEN)
+                        .isPresent()
+                && CloneRules.needsAsking(farm.view(), host);
     }
 
     private List<String> states() {
@@ -259,7 +373,7 @@ final class CloneWorld {
         for (int round = 0; round < rounds; round++) {
             farm.after(each).apply(new ExpireQueue(100));
             for (Host host : List.copyOf(farm.view().hosts())) {
-                if (hypervisor.guestOf(host).filter(Guest::isRunning).isEmpty()) {
+                if (farm.guestOf(host.id()).filter(Guest::isRunning).isEmpty()) {
                     farm.apply(new MarkHostLost(host.id(), host.incarnation(), Duration.ofMinutes(1)));
                 }
             }

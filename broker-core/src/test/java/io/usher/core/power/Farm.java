@@ -21,8 +21,11 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
+import io.usher.core.model.pool.DedicationMode;
+import io.usher.core.model.pool.DedicationPolicy;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.PowerAction;
@@ -51,6 +54,8 @@ final class Farm {
     private Broker broker = Broker.empty();
     private LogTime now = LogTime.ZERO;
     private long index;
+    private long highest;
+    private boolean agentsRemember;
 
     Farm() {
         this(FeatureLevel.highest());
@@ -58,11 +63,14 @@ final class Farm {
 
     Farm(FeatureLevel level) {
         tell("FoundSite id=main featureLevel=" + level);
+        agentsRemember = level.covers(FeatureLevel.KEPT_MACHINES);
     }
 
     /** Adds a pool with a desktop of the same name, and running hosts that are named after it and numbered from 1. */
     Farm pool(String id, int hosts, String settings) {
-        accept("CreatePool id=" + id + " " + settings);
+        boolean isDisposable =
+                view().featureLevel().covers(FeatureLevel.HOME_FOLDERS) && !settings.contains("disposableHomes");
+        accept("CreatePool id=" + id + " " + settings + (isDisposable ? " disposableHomes=true" : ""));
         accept("CreateResource id=" + id + " pools=[" + id + "]");
         for (int number = 1; number <= hosts; number++) {
             Guest guest = new Guest(this, new HostId(id + number), new PoolId(id));
@@ -88,14 +96,49 @@ final class Farm {
                 .isInstanceOf(Answer.class);
     }
 
+    void dedicate(String pool, DedicationMode mode) {
+        Pool known = view().pool(new PoolId(pool)).orElseThrow();
+        PoolSettings old = known.settings();
+        PoolSettings next = new PoolSettings(
+                old.method(),
+                old.counters(),
+                old.sessions(),
+                old.hosts(),
+                old.ticketLifetime(),
+                old.minOpenHosts(),
+                old.autoscale(),
+                new DedicationPolicy(mode, Optional.empty()),
+                old.routes(),
+                old.power(),
+                old.disposableHomes());
+        apply(new UpdatePool(known.id(), Optional.empty(), "", next));
+    }
+
+    /** The agents are those of version 1.0.0. */
+    Farm withoutMemory() {
+        agentsRemember = false;
+        return this;
+    }
+
+    boolean agentsRemember() {
+        return agentsRemember;
+    }
+
     Hypervisor hypervisor() {
         return hypervisor;
     }
 
     /** Replaces the site with one that begins with a backup. */
     void restore(StateImage backup) {
-        index += 1_000_000;
-        broker = Broker.restore(backup.asNewSite(new SiteId("main"), index));
+        highest = Math.max(highest, index) + 1_000_000;
+        rollBack(backup.asNewSite(new SiteId("main"), highest));
+    }
+
+    /** All brokers go back to a snapshot, and do not know it. */
+    void rollBack(StateImage snapshot) {
+        Stream.concat(guests.values().stream(), hypervisor.allGuests()).forEach(Guest::loseBrokers);
+        broker = Broker.restore(snapshot);
+        index = snapshot.applied().index();
     }
 
     /** Applies a command in the language of the transcripts. */
@@ -114,13 +157,16 @@ final class Farm {
 
     /** Changes the power of every host behind the core's back. */
     void tamper(UnaryOperator<HostPower> change) {
-        StateImage image = broker.image();
-        List<Host> hosts = image.hosts().stream()
-                .map(host -> host.power().map(change).map(host::with).orElse(host))
-                .toList();
-        if (!hosts.equals(image.hosts())) {
-            broker = Broker.restore(new StateImageBuilder(image).hosts(hosts).build());
+        tamperWithHosts(host -> host.power().map(change).map(host::with).orElse(host));
+    }
+
+    void tamperWithHosts(UnaryOperator<Host> change) {
+        if (view().hosts().stream().allMatch(host -> change.apply(host).equals(host))) {
+            return;
         }
+        StateImage image = broker.image();
+        List<Host> hosts = image.hosts().stream().map(change).toList();
+        broker = Broker.restore(new StateImageBuilder(image).hosts(hosts).build());
     }
 
     /** What the primary does every second, except for calling drivers. Time zones are one hour east. */
@@ -228,7 +274,7 @@ final class Farm {
         return guestOf(new HostId(host)).orElseThrow();
     }
 
-    private Optional<Guest> guestOf(HostId id) {
+    Optional<Guest> guestOf(HostId id) {
         return Optional.ofNullable(guests.get(id)).or(() -> view().host(id).flatMap(hypervisor::guestOf));
     }
 

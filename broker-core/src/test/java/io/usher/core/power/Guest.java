@@ -13,13 +13,17 @@ import io.usher.core.command.ReportLoads;
 import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.health.HealthProblem;
 import io.usher.core.model.health.HealthReport;
+import io.usher.core.model.health.HomeLocation;
+import io.usher.core.model.health.HostFindings;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
+import io.usher.core.model.host.HostMemory;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.host.InventoryEntry;
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Session;
@@ -37,20 +41,24 @@ import java.util.function.BooleanSupplier;
 final class Guest {
 
     static final String UNDER_A_USER = "switched off under a user";
-    static final String USED_BEFORE = "given to a user with the files of another";
+    static final String USED_BEFORE = GuestDisk.USED_BEFORE;
+    static final String LINKED_DESKTOP = "a linked clone, and became a personal desktop";
 
     final HostId id;
 
     private final Farm farm;
-    private final PoolId pool;
+    final PoolId pool;
     private final SortedMap<SessionId, InventoryEntry> sessions = new TreeMap<>();
     private String name = "run";
     private BooleanSupplier isAccepted = () -> true;
     private boolean isRunning;
     private boolean isShuttingDown;
-    private Optional<UserName> filesOf = Optional.of(new UserName("installer"));
+    private final GuestDisk disk = new GuestDisk(Optional.of(new UserName("installer")));
+    private boolean isLinked;
+    private boolean isConnected;
     private int boots;
     private List<HealthProblem> problems = List.of();
+    private Optional<HomeLocation> homes = Optional.empty();
     private int logins;
     private int memoryPercent = 30;
     private long epoch;
@@ -63,11 +71,12 @@ final class Guest {
     }
 
     /** The guest of a new clone. Its agent speaks only once it has joined, and while the site accepts its key. */
-    Guest(Farm farm, HostId id, PoolId pool, String uuid, BooleanSupplier isAccepted) {
-        this(farm, id, pool);
+    Guest(Farm farm, Host host, String uuid, BooleanSupplier isAccepted) {
+        this(farm, host.id(), host.pool());
+        isLinked = !host.cloned().orElseThrow().personal();
         this.name = uuid;
         this.isAccepted = isAccepted;
-        filesOf = Optional.empty();
+        disk.removeFiles();
     }
 
     void obey(PowerAction action) {
@@ -79,7 +88,10 @@ final class Guest {
         assertThat(sessions.keySet()).as("%s is %s", id, UNDER_A_USER).noneMatch(this::isLive);
         assertThat(logins).as("%s is %s", id, UNDER_A_USER).isZero();
         crash();
-        filesOf = filesOf.filter(user -> action != PowerAction.RESET);
+        if (action == PowerAction.RESET) {
+            disk.removeFiles();
+            disk.forget();
+        }
     }
 
     void powerOn() {
@@ -115,8 +127,10 @@ final class Guest {
                             || farm.view().session(session).orElseThrow().isLoggingOff());
             ReportInventory inventory = new ReportInventory(
                     id, incarnation(), ++epoch, farm.view().applied(), List.copyOf(sessions.values()), List.of());
-            farm.apply(isBroken() ? inventory.with(new HealthReport(problems, List.of())) : inventory);
+            HealthReport health = new HealthReport(problems, List.of(), new HostFindings(homes, false));
+            farm.apply(isBroken() || homes.isPresent() ? inventory.with(health) : inventory);
             reportLoad();
+            record();
         }
     }
 
@@ -138,6 +152,14 @@ final class Guest {
     /** The fault survives restarts and resets. */
     void breakDown(HealthCause cause) {
         problems = List.of(new HealthProblem(cause, ""));
+    }
+
+    void keepHomes(HomeLocation location) {
+        homes = Optional.of(location);
+    }
+
+    boolean hasHomeFolders() {
+        return filesOf().isPresent() && !homes.equals(Optional.of(HomeLocation.REMOTE));
     }
 
     void repair() {
@@ -166,7 +188,13 @@ final class Guest {
 
     void register() {
         if (isRunning && isAccepted.getAsBoolean()) {
-            farm.apply(new RegisterHost(id, pool, name + boots, id + ":3389", HostSettings.DEFAULTS));
+            Optional<HostMemory> memory = Optional.of(disk.memory()).filter(kept -> farm.agentsRemember());
+            isConnected = farm.apply(
+                            new RegisterHost(id, pool, name + boots, id + ":3389", HostSettings.DEFAULTS).with(memory))
+                    instanceof Answer;
+            if (isConnected) {
+                record();
+            }
         }
     }
 
@@ -176,22 +204,42 @@ final class Guest {
     }
 
     void admit(Session session) {
-        if (!isRunning || !farm.host(id.value()).registration().agentInstance().equals(name + boots)) {
+        if (!isRunning
+                || !isConnected
+                || !farm.host(id.value()).registration().agentInstance().equals(name + boots)) {
             return;
         }
         Reply reply = farm.apply(new RedeemTicket(
                 id, incarnation(), ++epoch, session.id(), session.grant().fence(), false));
         if (reply instanceof Answer) {
-            if (farm.view().pool(pool).orElseThrow().settings().powerPolicy().resetAfterLogOff()
-                    || farm.host(id.value()).isPersonal()) {
-                assertThat(filesOf.orElse(session.user()))
-                        .as("%s is %s", id, USED_BEFORE)
-                        .isEqualTo(session.user());
-            }
-            filesOf = Optional.of(session.user());
+            PoolSettings settings = farm.view().pool(pool).orElseThrow().settings();
+            assertThat(isLinked && settings.dedication().isOn() && isNew(session))
+                    .as("%s is %s", id, LINKED_DESKTOP)
+                    .isFalse();
+            disk.arrive(id, session.user(), isNew(session) ? settings : PoolSettings.DEFAULTS);
             arrivals++;
             list(session.id(), session.user(), ObservedState.ACTIVE);
+            record();
         }
+    }
+
+    /** Whether it was assigned by the present settings of its pool. */
+    private boolean isNew(Session session) {
+        return session.created().compareTo(farm.view().pool(pool).orElseThrow().changed()) > 0;
+    }
+
+    private void record() {
+        disk.record(farm.host(id.value()), farm.view().applied().index(), !sessions.isEmpty());
+    }
+
+    /** The brokers are gone, and the users go home. */
+    void loseBrokers() {
+        isConnected = false;
+        logOffAll();
+    }
+
+    GuestDisk disk() {
+        return disk;
     }
 
     void disconnectAll() {
@@ -204,7 +252,7 @@ final class Guest {
     }
 
     Optional<UserName> filesOf() {
-        return filesOf;
+        return disk.filesOf();
     }
 
     boolean isRunning() {

@@ -2,6 +2,7 @@ package io.usher.core.power;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.command.AdoptClone;
 import io.usher.core.command.Answer;
 import io.usher.core.command.ControlHostPower;
 import io.usher.core.command.EnrollClone;
@@ -9,7 +10,9 @@ import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.power.CloneIdentity;
+import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.HostClone;
 import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.PowerAction;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The clones of a {@link Farm} as they really are. It fails the test when the wrong one is deleted, or too many exist.
@@ -52,12 +56,13 @@ final class Hypervisor {
         final PoolId pool;
         final Guest guest;
         boolean hasJoined;
+        boolean isUnseen;
 
         Clone(Host host, CloneIdentity identity, String token) {
             this.identity = identity;
             this.token = token;
             pool = host.pool();
-            guest = new Guest(farm, host.id(), pool, identity.uuid(), this::isAccepted);
+            guest = new Guest(farm, host, identity.uuid(), this::isAccepted);
         }
 
         boolean isKnown() {
@@ -115,19 +120,70 @@ final class Hypervisor {
             return;
         }
         if (action == PowerAction.DELETE) {
-            Pool pool = farm.view().pool(clone.pool).orElseThrow();
-            boolean isPersonal =
-                    pool.settings().dedication().isOn() && clone.guest.filesOf().isPresent();
-            boolean isBound =
-                    clone.hasJoined && clone.isKnown() && farm.view().bindings().isInForce(pool, clone.guest.id);
-            assertThat(isBound || (isPersonal && !releasedForDeletion.contains(id)))
-                    .as("%s is %s", id, HAS_OWNER)
-                    .isFalse();
+            assertThat(isSomebodys(clone)).as("%s is %s", id, HAS_OWNER).isFalse();
             clones.remove(id);
             deletions++;
             arrivals += clone.guest.arrivals();
         }
         clone.guest.obey(action);
+    }
+
+    private boolean isSomebodys(Clone clone) {
+        Pool pool = farm.view().pool(clone.pool).orElseThrow();
+        Optional<Host> host = farm.view().host(clone.guest.id).filter(known -> clone.isKnown());
+        boolean isBound = host.flatMap(Host::cloned)
+                        .filter(known -> known.hasJoined() && known.personal())
+                        .isPresent()
+                && farm.view().bindings().isInForce(pool, clone.guest.id);
+        boolean hasFiles = clone.guest.disk().owner().isPresent()
+                || (!pool.settings().disposableHomes() && clone.guest.hasHomeFolders());
+        return isBound
+                || (hasFiles
+                        && !releasedForDeletion.contains(
+                                clone.identity.machine().id())
+                        && !isTakenForBroken(clone, host));
+    }
+
+    /** The limit that the manual names: rolled-back brokers have never seen the clone work, and it does not come up. */
+    private static boolean isTakenForBroken(Clone clone, Optional<Host> host) {
+        return clone.isUnseen
+                && host.filter(known -> !known.isUp())
+                        .flatMap(Host::cloned)
+                        .filter(known -> known.stage() != CloneStage.PROVEN)
+                        .isPresent();
+    }
+
+    /** The brokers have been rolled back. */
+    void rolledBack() {
+        clones.values().forEach(clone -> clone.isUnseen = true);
+    }
+
+    /** What the primary does for pools with personal desktops. */
+    void searchDesktops() {
+        for (Clone clone : List.copyOf(clones.values())) {
+            PoolSettings pool = farm.view().pool(clone.pool).orElseThrow().settings();
+            Optional<Machine> present = farm.view().host(clone.guest.id).flatMap(Host::machine);
+            if (pool.dedication().isOn()
+                    && pool.powerPolicy().template().isPresent()
+                    && present.filter(machine -> clones.containsKey(machine.id()))
+                            .isEmpty()) {
+                farm.apply(new AdoptClone(clone.guest.id, clone.pool, clone.identity, present));
+            }
+        }
+    }
+
+    /** The guests of machines that the site does not know, and that are the only ones of their hosts. */
+    List<Guest> forgottenGuests() {
+        return clones.values().stream()
+                .filter(clone -> !clone.isKnown())
+                .map(clone -> clone.guest)
+                .filter(guest ->
+                        allGuests().filter(other -> other.id.equals(guest.id)).count() == 1)
+                .toList();
+    }
+
+    Stream<Guest> allGuests() {
+        return clones.values().stream().map(clone -> clone.guest);
     }
 
     /** An administrator deletes a host's machine with Usher. */

@@ -14,6 +14,7 @@ import io.usher.core.model.host.Label;
 import io.usher.core.model.pool.DedicationMode;
 import io.usher.core.model.pool.DedicationPolicy;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.pool.SeatCost;
 import io.usher.core.model.session.SessionRequest;
 import io.usher.core.placement.Candidate;
@@ -78,6 +79,10 @@ final class DedicatedHostSearch {
         if (!host.settings().labels().containsAll(required)) {
             return Verdict.UNSUITABLE;
         }
+        PoolSettings settings = view.pool(host.pool()).orElseThrow().settings();
+        if (host.isWrongKind(settings, view.featureLevel())) {
+            return Verdict.NOT_RESET;
+        }
         SeatCount seats = view.seats(host.id());
         Verdict verdict = HostEvaluation.ofOwn(
                 new Candidate(
@@ -90,7 +95,7 @@ final class DedicatedHostSearch {
                         false,
                         // Its owner has no other host.
                         true),
-                view.pool(host.pool()).orElseThrow().settings());
+                settings);
         if (verdict.isPlaceable() && new SingleSessionHosts(view, request.user()).contains(host.id())) {
             return Verdict.HAS_SESSION;
         }

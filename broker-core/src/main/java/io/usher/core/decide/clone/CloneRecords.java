@@ -25,8 +25,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Gives each pool one host for each machine that it may create. Those without a machine are ABSENT, so that placement,
@@ -79,6 +81,15 @@ public final class CloneRecords {
             }
         }
         return events;
+    }
+
+    /** The host that a pool may have had under this id in a history that is lost. */
+    public Optional<Host> forgotten(PoolId pool, HostId id) {
+        boolean isOfPool = IntStream.rangeClosed(1, PowerPolicy.MAX_MACHINES)
+                .anyMatch(number -> name(pool, number).equals(id));
+        return isOfPool && isFree(id) && view.hosts().size() < Limits.HOSTS
+                ? Optional.of(absent(id, pool))
+                : Optional.empty();
     }
 
     private static HostId name(PoolId pool, int number) {

@@ -1,6 +1,10 @@
 package io.usher.core.decide.clone;
 
+import io.usher.core.model.Identifier;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.health.HealthCause;
+import io.usher.core.model.health.HealthProblem;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.Registration;
 import io.usher.core.model.pool.Pool;
@@ -50,7 +54,8 @@ public record CloneResults(Pool pool, List<Host> hosts) {
             }
             Judged judged = judge(latest, host, now);
             latest = latest.with(judged.rollout());
-            hosts.add(withOwnership(view, pool, judged.host()));
+            boolean keepsItsKind = view.featureLevel().covers(FeatureLevel.KEPT_MACHINES);
+            hosts.add(keepsItsKind ? judged.host() : withOwnership(view, pool, judged.host()));
         }
         return new CloneResults(latest, hosts);
     }
@@ -76,7 +81,7 @@ public record CloneResults(Pool pool, List<Host> hosts) {
         if (host.isReady() && host.isHealthy() && host.status().epoch() > 0 && !earliest.isAfter(now)) {
             return new Judged(rollout.succeeded(clone.version()), host.with(clone.in(CloneStage.PROVEN)));
         }
-        return failure(pool, power, earliest, now)
+        return failure(pool, host, earliest, now)
                 .filter(failure -> clone.stage() == CloneStage.NEW)
                 .map(failure -> new Judged(
                         rollout.failed(clone.version(), failure.action(), failure.reason(), now),
@@ -84,14 +89,31 @@ public record CloneResults(Pool pool, List<Host> hosts) {
                 .orElse(new Judged(rollout, host));
     }
 
-    private static Optional<PowerFailure> failure(Pool pool, HostPower power, LogTime earliest, LogTime now) {
+    private static Optional<PowerFailure> failure(Pool pool, Host host, LogTime earliest, LogTime now) {
+        HostPower power = host.power().orElseThrow();
+        Optional<HealthProblem> ofHomes = host.health().problems().stream()
+                .filter(problem -> problem.cause().isAboutHomes())
+                .findFirst();
+        if (power.state() == PowerState.ON
+                && ofHomes.filter(problem -> problem.cause() == HealthCause.LOCAL_HOMES)
+                        .isPresent()) {
+            return failedStart(
+                    "the home folders are on the clone's own disk; mount them from a file server in the"
+                            + " template, or run 'usher pool update " + pool.id() + " --disposable-homes true'",
+                    now);
+        }
         Duration timeout = pool.settings().powerPolicy().startTimeout();
         if (power.state() == PowerState.ON && !earliest.plus(timeout).isAfter(now)) {
-            String reason = "the host did not become healthy within " + timeout.toSeconds() + " s";
-            return Optional.of(new PowerFailure(PowerAction.START, reason, now, 1));
+            String detail = ofHomes.map(problem -> ": " + problem.detail()).orElse("");
+            return failedStart("the host did not become healthy within " + timeout.toSeconds() + " s" + detail, now);
         }
         boolean hasFailed = power.hasFailed(PowerAction.CREATE) || power.hasFailed(PowerAction.START);
         return power.failure().filter(latest -> hasFailed && power.state() == PowerState.FAILED);
+    }
+
+    private static Optional<PowerFailure> failedStart(String reason, LogTime now) {
+        return Optional.of(
+                new PowerFailure(PowerAction.START, Identifier.sanitizeText(reason, PowerFailure.MAX_REASON), now, 1));
     }
 
     /** Follows a change of the pool's dedication, until the machine is somebody's desktop. */

@@ -214,7 +214,7 @@ final class PoolPlan {
             return false;
         }
         free.remove(host.id());
-        begin(changes.begin(host, PowerAction.DELETE, cause));
+        begin(rules.removed(host, cause));
         return true;
     }
 

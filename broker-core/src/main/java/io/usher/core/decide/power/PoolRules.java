@@ -1,5 +1,6 @@
 package io.usher.core.decide.power;
 
+import io.usher.core.decide.clone.CloneRules;
 import io.usher.core.decide.clone.PoolClones;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
@@ -51,17 +52,22 @@ final class PoolRules {
     }
 
     /**
-     * Repeats a failed stop, resets a used host, deletes a broken clone, and starts one after its reset or for a
-     * schedule.
+     * Repeats a failed stop, resets a used host, deletes a broken clone, and starts one after its reset, for a
+     * schedule, or to ask whose it is.
      */
     Host maintained(Host host) {
         HostPower power = PowerChanges.power(host);
         if (power.state() == PowerState.FAILED && power.stopRequested()) {
             PowerAction action = power.failure().orElseThrow().action();
-            return mayTakeDown(host, action) ? changes.begin(host, action, power.cause()) : host;
+            boolean isKept =
+                    action == PowerAction.RESET && !power.isOrderedByHand() && CloneRules.isKeptFromReset(view, host);
+            return !isKept && mayTakeDown(host, action) ? changes.begin(host, action, power.cause()) : host;
         }
-        if (clones.isBroken(host) && mayDelete(host)) {
-            return changes.begin(host, PowerAction.DELETE, PowerCause.FAILURE);
+        if ((clones.isBroken(host) || CloneRules.isWrongKind(view, host)) && mayDelete(host)) {
+            return removed(host, clones.isBroken(host) ? PowerCause.FAILURE : PowerCause.TEMPLATE);
+        }
+        if (isStartedToAsk(host)) {
+            return changes.begin(host, PowerAction.START, PowerCause.TEMPLATE);
         }
         boolean isOff = power.state() == PowerState.OFF && !host.isUp();
         if (isOff
@@ -76,10 +82,35 @@ final class PoolRules {
         if (!policy.isAutomatic() && power.hasFailed(PowerAction.START) && mayStart(host) && !needsReset(host)) {
             return changes.begin(host, PowerAction.START, power.cause());
         }
+        return needsReset(host) && (isDown(host) || hasReported(host)) ? reset(host) : host;
+    }
+
+    private Host reset(Host host) {
         PowerAction reset = host.isFromTemplate() ? PowerAction.DELETE : PowerAction.RESET;
-        return needsReset(host) && (isDown(host) || hasReported(host)) && mayTakeDown(host, reset)
+        return !CloneRules.isKeptFromReset(view, host) && mayTakeDown(host, reset)
                 ? changes.begin(host, reset, PowerCause.LOG_OFF)
                 : host;
+    }
+
+    /** Orders the deletion of a clone, or the start that has to come first. Requires {@link #mayDelete}. */
+    Host removed(Host host, PowerCause cause) {
+        return changes.begin(host, CloneRules.needsAsking(view, host) ? PowerAction.START : PowerAction.DELETE, cause);
+    }
+
+    /** A spare clone of a paused pool has answered before it was stopped, and is asked again after the pause. */
+    private boolean isStartedToAsk(Host host) {
+        HostPower power = PowerChanges.power(host);
+        boolean hasAnswered = pool.rollout().restored() && power.cause() == PowerCause.IDLE;
+        return host.files().unasked()
+                && policy.isAutomatic()
+                && isEnabled(host)
+                && !host.isUp()
+                && ((power.state() == PowerState.OFF && !hasAnswered) || power.state() == PowerState.FAILED)
+                && !waitsAfterFailedStarts(host);
+    }
+
+    private boolean waitsAfterFailedStarts(Host host) {
+        return PowerChanges.power(host).hasFailedRepeatedly(PowerAction.START) && isPaused(host, PowerAction.START);
     }
 
     /** Whether it can be reset without a report from its agent. */
@@ -123,6 +154,7 @@ final class PoolRules {
     boolean needsRecovery(Host host) {
         return isRevised
                 && !view.bindings().isInForce(pool, host.id())
+                && !host.files().kept()
                 && (!changes.isEmpty(host) || (needsReset(host) && !isDown(host)));
     }
 
@@ -146,7 +178,7 @@ final class PoolRules {
         if (host.powerState() == PowerState.ABSENT) {
             return isEnabled(host) && clones.mayCreate();
         }
-        boolean isReleased = host.isPersonal() && !view.bindings().isInForce(pool, host.id());
+        boolean isReleased = host.hasOwnersFiles() && !view.bindings().isInForce(pool, host.id());
         return isEnabled(host)
                 && !isReleased
                 && PowerChanges.isStartable(host)
@@ -177,7 +209,9 @@ final class PoolRules {
             case OFF, FAILED -> !host.isUp();
             default -> false;
         };
-        return isSettled && mayTakeDown(host, PowerAction.DELETE);
+        return isSettled
+                && mayTakeDown(host, PowerAction.DELETE)
+                && !(CloneRules.needsAsking(view, host) && waitsAfterFailedStarts(host));
     }
 
     /** Even a pool that does not scale switches off what a schedule has switched on. */
@@ -238,10 +272,14 @@ final class PoolRules {
 
     /** Whether it takes users, or is about to. Nobody has to rely on a version that is on trial. */
     boolean isRunning(Host host) {
+        boolean isOnlyAsked = view.featureLevel().covers(FeatureLevel.KEPT_MACHINES)
+                && host.cloned()
+                        .filter(clone -> clone.stage() == CloneStage.FAILED)
+                        .isPresent();
         return isEnabled(host)
                 && !clones.isOnTrial(host)
                 && ((isRevised ? host.isOpen() : host.isReady())
-                        || host.powerState().isComingUp());
+                        || (host.powerState().isComingUp() && !isOnlyAsked));
     }
 
     static boolean isEnabled(Host host) {

@@ -7,6 +7,7 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostFiles;
 import io.usher.core.model.host.HostState;
 import io.usher.core.model.host.HostStatus;
 import io.usher.core.model.host.Load;
@@ -126,10 +127,17 @@ public final class PowerChanges {
         return begin(exists, PowerAction.START, power(host).cause());
     }
 
-    /** The clone is gone. Its successor inherits neither its lease nor its health. */
+    /** The clone is gone. Its successor inherits neither its lease, nor its health, nor its files. */
     Host deleted(Host host) {
         return host.withStatus(new HostStatus(HostState.LOST, now, Load.NONE, 0), position)
+                .with(HostFiles.NONE)
                 .with(HostPower.ABSENT.in(PowerState.ABSENT, power(host).cause(), now, position));
+    }
+
+    /** The host with a machine that was found on the hypervisor. */
+    Host adopted(Host former, HostClone clone) {
+        Host host = deleted(former).with(clone).used().with(HostFiles.NONE.doubted());
+        return begin(host, PowerAction.START, PowerCause.TEMPLATE);
     }
 
     Host on(Host host) {
@@ -174,7 +182,8 @@ public final class PowerChanges {
         if (power.use() == MachineUse.RESET) {
             return isSameRun
                     ? stillRunning(host, PowerAction.RESET)
-                    : advanced(host.with(power.with(MachineUse.CLEAN)));
+                    : advanced(host.with(power.with(MachineUse.CLEAN))
+                            .with(host.files().released(position)));
         }
         boolean wasJustStopped = power.state() == PowerState.OFF
                 && power.cause() != PowerCause.EXTERNAL
@@ -193,8 +202,8 @@ public final class PowerChanges {
             case CREATING -> timedOut(host, PowerAction.CREATE);
             case STARTING -> host.isUp() ? on(host) : timedOut(host, PowerAction.START);
             // A user has logged on without asking a broker.
-            case STOPPING, RESETTING -> isInUse(host) ? interrupted(host) : host;
-            case DELETING -> isInUse(host) || CloneRules.isClaimed(view, host) ? interrupted(host) : host;
+            case STOPPING, RESETTING, DELETING ->
+                isInUse(host) || CloneRules.isClaimed(view, host) ? interrupted(host) : host;
             case OFF -> host.isUp() ? runsWhileOff(host) : host;
             case FAILED -> host.isUp() && !power.stopRequested() ? on(host) : host;
         };

@@ -1,5 +1,6 @@
 package io.usher.core.decide.power;
 
+import io.usher.core.command.AdoptClone;
 import io.usher.core.command.Answer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.ControlHostPower;
@@ -8,6 +9,7 @@ import io.usher.core.command.PermitPowerCall;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.command.ReportPower;
 import io.usher.core.command.ReviewPower;
+import io.usher.core.decide.clone.CloneRecords;
 import io.usher.core.decide.clone.CloneResults;
 import io.usher.core.decide.clone.CloneRules;
 import io.usher.core.decide.clone.PoolClones;
@@ -16,6 +18,7 @@ import io.usher.core.decide.common.HostSignIns;
 import io.usher.core.decide.common.Refusals;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.Event;
+import io.usher.core.event.HostChange;
 import io.usher.core.event.SessionChange;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
@@ -23,6 +26,7 @@ import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.power.CloneStage;
+import io.usher.core.model.power.HostClone;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.PowerAction;
@@ -30,6 +34,7 @@ import io.usher.core.model.power.PowerCause;
 import io.usher.core.model.power.PowerFailure;
 import io.usher.core.model.power.PowerPermit;
 import io.usher.core.model.power.PowerState;
+import io.usher.core.model.power.TemplateVersion;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.session.EndReason;
 import io.usher.core.model.session.Session;
@@ -60,6 +65,7 @@ public final class PowerDecider {
                     ReportPower.class,
                     (decider, command) -> decider.on(
                             command.host(), command.order(), host -> decider.report(host, command.failure())))
+            .on(AdoptClone.class, PowerDecider::adopt)
             .on(ReviewPower.class, PowerDecider::review);
 
     private final BrokerView view;
@@ -175,8 +181,9 @@ public final class PowerDecider {
         if (!power.isGoingDown() || power.dueAction(context.now()).isEmpty()) {
             return stale(host);
         }
-        if (power.state() == PowerState.DELETING
-                && (CloneRules.isRestored(view, host) || CloneRules.isClaimed(view, host))) {
+        if ((power.state() == PowerState.DELETING && CloneRules.isRestored(view, host))
+                || CloneRules.isClaimed(view, host)
+                || CloneRules.awaitsReport(view, host)) {
             return stale(host);
         }
         LogTime expires = context.now().plus(limit);
@@ -248,6 +255,28 @@ public final class PowerDecider {
                 .of(JoinPurpose.HOST, host.id().value())
                 .forEach(enrollment -> events.add(new Event.EnrollmentForgotten(enrollment)));
         return new Ruling(new Answer.HostAnswer(absent), events);
+    }
+
+    /** The machine starts, so that its agent can say whose it is. The owner of the former one has no claim to it. */
+    private Ruling adopt(AdoptClone command) {
+        Optional<Host> known = view.host(command.host());
+        Optional<Host> former = known.or(() -> new CloneRecords(view, context.position(), context.now())
+                        .forgotten(command.pool(), command.host()))
+                .filter(host -> host.isFromTemplate() && host.pool().equals(command.pool()))
+                .filter(host -> host.machine().equals(command.gone()))
+                .filter(host -> host.cloned().stream().noneMatch(clone -> clone.mayBeCreated(context.now())));
+        Optional<TemplateVersion> version =
+                view.pool(command.pool()).flatMap(pool -> pool.rollout().inUse().findFirst());
+        if (former.isEmpty() || version.isEmpty()) {
+            return Ruling.refuse(RefusalReason.STALE_POWER_ORDER, "host", command.host());
+        }
+        Host host = changes.adopted(former.get(), HostClone.found(version.get(), command.identity()));
+        List<Event> events =
+                new ArrayList<>(known.isPresent() ? deleted(known.get()).events() : List.of());
+        view.bindings().find(host.id()).ifPresent(binding -> events.add(new Event.BindingRemoved(host.id())));
+        events.add(known.isPresent() ? PowerChanges.event(host) : new Event.HostChanged(host, HostChange.CREATED));
+        return Refusals.machineInUse(view, host.machine(), other -> true)
+                .orElseGet(() -> new Ruling(new Answer.HostAnswer(host), events));
     }
 
     private Ruling markOff(Host host) {

@@ -42,7 +42,7 @@ public enum Verdict {
     RESETTING,
     /** Its machine failed to start, stop or reset. */
     POWER_FAILED,
-    /** Its pool resets hosts after log-off, and it was not reset since its last use. */
+    /** It may have the files of an earlier user, or is a clone that has yet to be replaced. */
     NOT_RESET,
     /** A check fails on it, or it is ejected for failed logons. */
     UNHEALTHY,

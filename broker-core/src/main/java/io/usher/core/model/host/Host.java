@@ -2,14 +2,17 @@ package io.usher.core.model.host;
 
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.HealthState;
 import io.usher.core.model.health.HostHealth;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.power.CloneIdentity;
 import io.usher.core.model.power.HostClone;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.MachineUse;
+import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.power.PowerState;
 import java.util.Optional;
 
@@ -23,6 +26,7 @@ import java.util.Optional;
  *     since
  * @param power present exactly if it has a machine, or its pool creates one for it
  * @param trust the identity of an agentless host, once one was recorded
+ * @param knownFiles empty while they are {@link HostFiles#NONE}
  */
 public record Host(
         HostId id,
@@ -33,9 +37,11 @@ public record Host(
         LogPosition changed,
         @AddedLater(level = 3) Optional<LogonControl> closedFrom,
         @AddedLater(level = 4) Optional<HostPower> power,
-        @AddedLater(level = 5) Optional<HostTrust> trust) {
+        @AddedLater(level = 5) Optional<HostTrust> trust,
+        @AddedLater(level = 7) Optional<HostFiles> knownFiles) {
 
     public Host {
+        knownFiles = knownFiles.filter(files -> !files.equals(HostFiles.NONE));
         if (power.isPresent() != settings.machine().isPresent()
                 && power.filter(HostPower::isFromTemplate).isEmpty()) {
             power = settings.machine().map(machine -> HostPower.INITIAL);
@@ -50,7 +56,17 @@ public record Host(
             Registration registration,
             HostStatus status,
             LogPosition changed) {
-        this(id, pool, settings, registration, status, changed, Optional.empty(), Optional.empty(), Optional.empty());
+        this(
+                id,
+                pool,
+                settings,
+                registration,
+                status,
+                changed,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** The host with other settings. A logon control set by an administrator has precedence over that of a schedule. */
@@ -60,19 +76,28 @@ public record Host(
         Optional<HostPower> kept = newSettings.machine().equals(settings.machine()) ? power : Optional.empty();
         Optional<HostTrust> identity =
                 trust.filter(known -> newSettings.agentlessAddress().isPresent());
-        return new Host(id, pool, newSettings, registration, status, position, before, kept, identity);
+        return new Host(id, pool, newSettings, registration, status, position, before, kept, identity, knownFiles);
     }
 
     /** The host closed by a schedule, which will restore its logon control. */
     public Host closed(LogonControl control, LogPosition position) {
         Optional<LogonControl> before = closedFrom.or(() -> Optional.of(settings.logonControl()));
         return new Host(
-                id, pool, settings.withLogonControl(control), registration, status, position, before, power, trust);
+                id,
+                pool,
+                settings.withLogonControl(control),
+                registration,
+                status,
+                position,
+                before,
+                power,
+                trust,
+                knownFiles);
     }
 
     /** The same settings, confirmed by an administrator. */
     public Host decidedByHand(LogPosition position) {
-        return new Host(id, pool, settings, registration, status, position, Optional.empty(), power, trust);
+        return new Host(id, pool, settings, registration, status, position, Optional.empty(), power, trust, knownFiles);
     }
 
     /** The host after a restart of its agent. */
@@ -82,31 +107,42 @@ public record Host(
         }
         Optional<LogonControl> before =
                 closedFrom.map(control -> control == LogonControl.DRAIN_UNTIL_RESTART ? LogonControl.ENABLED : control);
-        return new Host(id, pool, settings, registration, status, changed, before, power, trust);
+        return new Host(id, pool, settings, registration, status, changed, before, power, trust, knownFiles);
     }
 
     /** The host with another incarnation of its agent, or at another address. */
     public Host with(Registration newRegistration, HostStatus newStatus, LogPosition position) {
-        return new Host(id, pool, settings, newRegistration, newStatus, position, closedFrom, power, trust);
+        return new Host(id, pool, settings, newRegistration, newStatus, position, closedFrom, power, trust, knownFiles);
     }
 
     public Host withStatus(HostStatus newStatus, LogPosition position) {
-        return new Host(id, pool, settings, registration, newStatus, position, closedFrom, power, trust);
+        return new Host(id, pool, settings, registration, newStatus, position, closedFrom, power, trust, knownFiles);
     }
 
     /** Reports of the host do not change its etag. */
     public Host withStatus(HostStatus newStatus) {
-        return new Host(id, pool, settings, registration, newStatus, changed, closedFrom, power, trust);
+        return new Host(id, pool, settings, registration, newStatus, changed, closedFrom, power, trust, knownFiles);
     }
 
     /** The host after an inventory or a redemption with this epoch. */
     public Host withEpoch(long epoch) {
-        return new Host(id, pool, settings, registration, status.withEpoch(epoch), changed, closedFrom, power, trust);
+        return new Host(
+                id,
+                pool,
+                settings,
+                registration,
+                status.withEpoch(epoch),
+                changed,
+                closedFrom,
+                power,
+                trust,
+                knownFiles);
     }
 
     /** Failed logons do not change the etag. */
     public Host with(LogonFailures failures) {
-        return new Host(id, pool, settings, registration, status.with(failures), changed, closedFrom, power, trust);
+        return new Host(
+                id, pool, settings, registration, status.with(failures), changed, closedFrom, power, trust, knownFiles);
     }
 
     /** Health does not change the etag. */
@@ -116,12 +152,52 @@ public record Host(
 
     /** Power does not change the etag. */
     public Host with(HostPower newPower) {
-        return new Host(id, pool, settings, registration, status, changed, closedFrom, Optional.of(newPower), trust);
+        return new Host(
+                id,
+                pool,
+                settings,
+                registration,
+                status,
+                changed,
+                closedFrom,
+                Optional.of(newPower),
+                trust,
+                knownFiles);
     }
 
     /** Its identity does not change the etag. */
     public Host with(HostTrust newTrust) {
-        return new Host(id, pool, settings, registration, status, changed, closedFrom, power, Optional.of(newTrust));
+        return new Host(
+                id,
+                pool,
+                settings,
+                registration,
+                status,
+                changed,
+                closedFrom,
+                power,
+                Optional.of(newTrust),
+                knownFiles);
+    }
+
+    /** Its files do not change the etag. */
+    public Host with(HostFiles files) {
+        return new Host(
+                id, pool, settings, registration, status, changed, closedFrom, power, trust, Optional.of(files));
+    }
+
+    /**
+     * The host in a site that has lost a part of its history, in which the host may have had users.
+     *
+     * @param isUnbound whether its pool is dedicated, and it has no owner there
+     */
+    public Host doubted(boolean isUnbound, PowerPolicy policy) {
+        boolean mayHaveOwner = isUnbound
+                && !policy.resetAfterLogOff()
+                && (!isFromTemplate() || machine().isPresent());
+        Host host = mayHaveOwner ? with(files().doubted()) : this;
+        boolean canTell = mayHaveOwner || files().remembered();
+        return power.map(known -> host.with(known.doubted(canTell))).orElse(host);
     }
 
     /** The host with a session: its machine is neither clean nor idle. */
@@ -153,6 +229,29 @@ public record Host(
     /** See {@link HostPower#isPersonal()}. */
     public boolean isPersonal() {
         return power.isPresent() && power.get().isPersonal();
+    }
+
+    public HostFiles files() {
+        return knownFiles.orElse(HostFiles.NONE);
+    }
+
+    /** Whether it may have an owner's files, so that no other user gets it by chance. */
+    public boolean hasOwnersFiles() {
+        return isPersonal() || files().kept();
+    }
+
+    /** Whether it is a linked clone where desktops are personal, or the reverse, and so has to be replaced. */
+    public boolean isWrongKind(PoolSettings ofPool, FeatureLevel level) {
+        return level.covers(FeatureLevel.KEPT_MACHINES)
+                && cloned().filter(
+                                clone -> clone.personal() != ofPool.dedication().isOn())
+                        .isPresent()
+                && !hasOwnersFiles();
+    }
+
+    /** USED for a host without a machine. */
+    public MachineUse use() {
+        return power.isPresent() ? power.get().use() : MachineUse.USED;
     }
 
     /** ON for a host without a machine. */

@@ -45,6 +45,11 @@ public record HostClone(
                 Optional.empty());
     }
 
+    /** A personal desktop that the site has found on the hypervisor. Its version is only assumed. */
+    public static HostClone found(TemplateVersion version, CloneIdentity identity) {
+        return of(version, true).prepared(identity, "").in(CloneStage.PROVEN);
+    }
+
     /** Its tokens are void once it has succeeded or failed. */
     public HostClone in(CloneStage next) {
         return new HostClone(version, template, next, personal, identity, List.of(), keySha256, creation);

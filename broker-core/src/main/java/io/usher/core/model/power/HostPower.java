@@ -95,7 +95,23 @@ public record HostPower(
         return use == MachineUse.USED && cloned.filter(HostClone::personal).isPresent();
     }
 
-    /** The power in a restored site. A clone may have had users since, and an order to delete it is not current. */
+    /** Whether an administrator has ordered its present state. */
+    public boolean isOrderedByHand() {
+        return cause == PowerCause.ADMINISTRATOR;
+    }
+
+    /**
+     * The power in a site that has lost a part of its history. An order to erase the machine is not current.
+     *
+     * @param canTell whether its agent will say if it was used since
+     */
+    public HostPower doubted(boolean canTell) {
+        boolean isErased = state == PowerState.DELETING || state == PowerState.RESETTING;
+        HostPower power = isErased ? in(state, PowerCause.EXTERNAL, since, order) : this;
+        return canTell || state == PowerState.ABSENT ? power : power.with(MachineUse.USED);
+    }
+
+    /** The same below feature level 7. A clone may have had users since, and an order to delete it is not current. */
     public HostPower restored() {
         if (cloned.isEmpty()) {
             return this;
@@ -112,6 +128,11 @@ public record HostPower(
     /** Whether this action is the one that failed last. */
     public boolean hasFailed(PowerAction action) {
         return failure.filter(latest -> latest.action() == action).isPresent();
+    }
+
+    /** Whether the action has failed more than once in a row. */
+    public boolean hasFailedRepeatedly(PowerAction action) {
+        return hasFailed(action) && failure.orElseThrow().count() > 1;
     }
 
     /** Begins a state. */

@@ -305,6 +305,9 @@ public final class AuditWriter {
         if (change == HostChange.IDENTITY_CHANGED) {
             differ(name, known.flatMap(Host::trust), host.trust());
         }
+        if (change == HostChange.FILES_CHANGED && !host.files().kept()) {
+            add(name, "cleaned", "", "true");
+        }
         if (change == HostChange.POWER_CHANGED) {
             add(
                     name,

@@ -93,7 +93,7 @@ public final class Agent implements AutoCloseable {
         SessionHelpers.Wiring launches = new SessionHelpers.Wiring(this::isAnyUnreported, this::look, this::step);
         this.helpers = new SessionHelpers(settings.xrdp(), parts, loop, presence, launches);
         this.logons = new LogonWatch(parts.questions(), presence, helpers::inventory);
-        this.registration = RegistrationMessage.of(settings.host(), key, parts, helpers);
+        this.registration = RegistrationMessage.of(settings, key, parts, helpers, threads.sources());
         Redemptions.Wiring arrivals = new Redemptions.Wiring(
                 loop::later,
                 settings.timing().redemption(),
@@ -224,6 +224,7 @@ public final class Agent implements AutoCloseable {
             // after another.
             heardAt = now;
         }
+        registration.heard(message);
         switch (message.getMessageCase()) {
             case REGISTERED -> registered(message.getRegistered());
             case LEASE_RENEWED -> renewed(message.getLeaseRenewed());
@@ -356,6 +357,7 @@ public final class Agent implements AutoCloseable {
     private void seen(List<ObservedSession> sessions) {
         presence.observe(sessions, parts.clock().sinceBoot());
         helpers.observed(sessions);
+        registration.observed(sessions);
         parts.questions().shadows().ifPresent(shadows -> shadows.observed(sessions));
         redemptions.seen(
                 parts.sessions().unserved(),

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
  *     running session while a host is isolated. It has no effect while the agent is not running
  * @param brokerMemory file for the brokers that are announced; empty for none
  * @param xrdp present if xrdp runs the sessions of the host
+ * @param useRecord file in which it records who has used the host; empty for none
  */
 public record AgentSettings(
         ProposedHost host,
@@ -26,7 +27,8 @@ public record AgentSettings(
         Timing timing,
         boolean endOutsideLease,
         Optional<Path> brokerMemory,
-        Optional<XrdpHost> xrdp) {
+        Optional<XrdpHost> xrdp,
+        Optional<Path> useRecord) {
     public AgentSettings {
         brokers = List.copyOf(brokers);
         if (brokers.isEmpty()) {
@@ -36,7 +38,7 @@ public record AgentSettings(
 
     /** Settings of an agent that lets the users of an isolated host continue to work. */
     public AgentSettings(ProposedHost host, List<String> brokers, Timing timing) {
-        this(host, brokers, timing, false, Optional.empty(), Optional.empty());
+        this(host, brokers, timing, false, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**

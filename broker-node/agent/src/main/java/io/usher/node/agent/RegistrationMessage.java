@@ -1,9 +1,14 @@
 package io.usher.node.agent;
 
+import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.telemetry.BuildVersion;
 import io.usher.node.ticket.HostKey;
 import io.usher.proto.v1.ConnectRequest;
+import io.usher.proto.v1.ConnectResponse;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -15,13 +20,17 @@ final class RegistrationMessage {
     private final Supplier<String> endpoint;
     private final SessionSource sessions;
     private final SessionHelpers helpers;
+    private final Optional<UseRecord> record;
+    private boolean isMemoryWanted;
     private ConnectRequest.Register sent = ConnectRequest.Register.getDefaultInstance();
 
     private RegistrationMessage(
             ConnectRequest.Register constant,
             Supplier<String> endpoint,
             SessionSource sessions,
-            SessionHelpers helpers) {
+            SessionHelpers helpers,
+            Optional<UseRecord> record) {
+        this.record = record;
         this.constant = constant;
         this.endpoint = endpoint;
         this.sessions = sessions;
@@ -30,7 +39,8 @@ final class RegistrationMessage {
 
     /** Creates the message of an agent that starts: its key distinguishes it from every other agent of the host. */
     static RegistrationMessage of(
-            AgentSettings.ProposedHost host, HostKey key, Agent.Parts parts, SessionHelpers helpers) {
+            AgentSettings settings, HostKey key, Agent.Parts parts, SessionHelpers helpers, Executor disk) {
+        AgentSettings.ProposedHost host = settings.host();
         return new RegistrationMessage(
                 ConnectRequest.Register.newBuilder()
                         .setHostId(host.id().value())
@@ -44,18 +54,36 @@ final class RegistrationMessage {
                         .build(),
                 host.endpoint(),
                 parts.sessions(),
-                helpers);
+                helpers,
+                settings.useRecord().map(file -> new UseRecord(file, disk)));
     }
 
     /** Returns the message to send now. */
     ConnectRequest message() {
         sent = current();
-        return ConnectRequest.newBuilder().setRegister(sent).build();
+        isMemoryWanted = false;
+        ConnectRequest.Register.Builder register = sent.toBuilder();
+        record.map(UseRecord::report).ifPresent(register::setMemory);
+        return ConnectRequest.newBuilder().setRegister(register).build();
+    }
+
+    /** Remembers what a message of the brokers says about the host. */
+    void heard(ConnectResponse message) {
+        if (record.isPresent() && message.hasRegistered()) {
+            record.get().registered(message.getRegistered());
+        } else if (record.isPresent() && message.hasInventoryTaken()) {
+            record.get().inventoryTaken(message.getInventoryTaken());
+            isMemoryWanted = message.getInventoryTaken().getFiles().getMemoryWanted();
+        }
+    }
+
+    void observed(List<ObservedSession> shown) {
+        record.filter(present -> !shown.isEmpty()).ifPresent(UseRecord::used);
     }
 
     /** Whether the host has changed since the brokers got the message. */
     boolean isOutdated() {
-        return !current().equals(sent);
+        return isMemoryWanted || !current().equals(sent);
     }
 
     private ConnectRequest.Register current() {

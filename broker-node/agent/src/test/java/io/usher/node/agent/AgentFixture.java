@@ -349,7 +349,8 @@ final class AgentFixture implements AutoCloseable {
                         timing,
                         endOutsideLease,
                         Optional.empty(),
-                        xrdp),
+                        xrdp,
+                        Optional.empty()),
                 new Agent.Parts(
                         new FailingAtWill(this), () -> new LoadSample(250, 1, 2, 1), this::now, connections, questions),
                 threads);

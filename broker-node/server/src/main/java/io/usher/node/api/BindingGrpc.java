@@ -111,7 +111,7 @@ public final class BindingGrpc extends BindingServiceGrpc.BindingServiceImplBase
             HostId host = new FieldChecks()
                     .checkRequestId(request.getRequestId())
                     .required("name", () -> Names.binding(request.getName()));
-            return call.submit(new DeleteBinding(host), request.getRequestId())
+            return call.submit(new DeleteBinding(host, request.getCleaned()), request.getRequestId())
                     .thenApply(committed -> DeleteBindingResponse.newBuilder()
                             .setHeader(call.header(committed))
                             .build());

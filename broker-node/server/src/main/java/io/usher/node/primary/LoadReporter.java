@@ -3,6 +3,7 @@ package io.usher.node.primary;
 import io.usher.core.command.Command;
 import io.usher.core.command.HostLoad;
 import io.usher.core.command.ReportLoads;
+import io.usher.core.forecast.DuePower;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.Site;
@@ -136,6 +137,7 @@ final class LoadReporter extends PeriodicDuty {
         Long last = lastReportedAt.putIfAbsent(load.host(), now);
         return before.equals(Load.NONE)
                 || (last != null && now - last >= REFRESH.toNanos())
+                || (DuePower.awaitsReport(view, host) && load.covers().compareTo(before.reported()) > 0)
                 || isStep(before, load)
                 || coversMore(view, host, load);
     }

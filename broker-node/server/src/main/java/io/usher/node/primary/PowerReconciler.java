@@ -76,6 +76,7 @@ final class PowerReconciler {
     private final NanoClock clock;
     private final Map<String, Driver> drivers;
     private final CloneSeeds seeds;
+    private final DesktopSearches searches;
 
     private final Map<PowerTask, PowerJob> jobs = new LinkedHashMap<>();
     private final Map<PowerTask, Thread> running = new HashMap<>();
@@ -89,6 +90,7 @@ final class PowerReconciler {
         this.broker = broker;
         this.clock = clock;
         this.drivers = Map.copyOf(drivers);
+        this.searches = new DesktopSearches(term, broker, clock, this.drivers);
     }
 
     /** Reads what is due, and begins the steps for which drivers have room. */
@@ -104,19 +106,23 @@ final class PowerReconciler {
     /** Ends the term, and kills the calls that are running. */
     synchronized void end() {
         ended = true;
+        searches.end();
         running.values().forEach(Thread::interrupt);
     }
 
     /** Whether no step is running. */
     synchronized boolean isIdle() {
-        return running.isEmpty();
+        return running.isEmpty() && searches.isIdle();
     }
 
     private List<PowerTask> due(BrokerView view) {
         LogTime now = term.now().max(view.now());
+        Set<Machine> unsearched = searches.update(DesktopSearch.of(view));
         List<PowerTask> due = new ArrayList<>();
         for (Host host : view.hosts()) {
-            PowerTask.of(view, host, now).ifPresent(due::add);
+            PowerTask.of(view, host, now)
+                    .filter(task -> task.goal() != PowerTask.Goal.CREATE || !unsearched.contains(task.machine()))
+                    .ifPresent(due::add);
         }
         return due;
     }

@@ -13,6 +13,8 @@ import io.usher.core.command.ReviewPower;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.host.HostId;
+import io.usher.core.model.pool.DedicationMode;
+import io.usher.core.model.pool.DedicationPolicy;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.power.HostPower;
@@ -22,6 +24,7 @@ import io.usher.core.model.power.PowerFailure;
 import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.model.power.Presence;
+import io.usher.core.state.State;
 import io.usher.node.enrollment.JoinTokenText;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
@@ -42,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import org.junit.jupiter.api.AfterEach;
@@ -165,6 +169,38 @@ class CloneWorkTest {
     }
 
     @Test
+    void aForgottenDesktopGetsItsHostBeforeANewCloneDoes() {
+        String uuid = new UUID(0, 1).toString();
+        kvm.marks.put("annas", new Mark("test", "own-001", uuid).text());
+        kvm.marks.put("foreign", new Mark("other", "own-002", uuid).text());
+        kvm.marks.put("damaged", new Mark("test", "own-002", "x").text());
+        PoolSettings shared =
+                PoolSettings.DEFAULTS.with(PowerPolicy.DEFAULTS.withTemplate(Optional.of(new Machine("kvm:image")), 2));
+        PoolSettings dedicated = new PoolSettings(
+                shared.method(),
+                shared.counters(),
+                shared.sessions(),
+                shared.hosts(),
+                shared.ticketLifetime(),
+                0,
+                shared.autoscale(),
+                new DedicationPolicy(DedicationMode.USER, Optional.empty()),
+                List.of(),
+                shared.power(),
+                false);
+        site.broker.apply(new CreatePool(new PoolId("own"), "", dedicated));
+        site.broker.apply(new ReviewPower(List.of()));
+        site.broker.apply(new ReviewPower(List.of()));
+        assertThat(site.host("own-001").powerState()).isEqualTo(PowerState.CREATING);
+
+        steps(1);
+
+        assertThat(site.host("own-001").machine()).hasValue(new Machine("kvm:annas"));
+        assertThat(site.host("own-002").machine()).isEmpty();
+        assertThat(kvm.seeds).isEmpty();
+    }
+
+    @Test
     void aSeedNamesOnlyAsManyBrokersAsFitIntoASerialNumber() throws DriverException {
         List<String> brokers = Collections.nCopies(5, "broker.of.a.school.with.a.rather.long.domain.example:7400");
 
@@ -230,7 +266,7 @@ class CloneWorkTest {
 
         @Override
         public Map<String, String> list(DriverCall call, Set<String> known) {
-            throw new UnsupportedOperationException();
+            return Map.copyOf(marks);
         }
 
         @Override

@@ -47,6 +47,7 @@ import io.usher.node.wire.ServiceManager;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -190,7 +191,16 @@ public final class AgentProcess implements AutoCloseable {
                 config.source() instanceof AgentConfig.Source.Xrdp
                         ? Optional.of(new XrdpHost(
                                 HelperSetup.ofThisMachine(), config.door().isPresent()))
-                        : Optional.empty());
+                        : Optional.empty(),
+                useRecord(config));
+    }
+
+    /** Beside the keys from the site's CA, so that sealing and leaving take it along; else where systemd says. */
+    private static Optional<Path> useRecord(AgentConfig config) {
+        return config.brokersFile()
+                .map(Path::getParent)
+                .or(() -> Optional.ofNullable(System.getenv("STATE_DIRECTORY")).map(Path::of))
+                .map(directory -> directory.resolve("use"));
     }
 
     /** A listener at one address would not answer at another. */

@@ -6,6 +6,7 @@ import io.usher.node.cli.PageReader;
 import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
+import io.usher.node.cli.option.DestructiveCommand;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.option.ReadCommand;
 import io.usher.node.cli.option.UserConverter;
@@ -13,12 +14,12 @@ import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.output.table.BindingTable;
-import io.usher.node.cli.verb.DeleteCommand;
 import io.usher.node.cli.verb.GetCommand;
 import io.usher.proto.v1.Binding;
 import io.usher.proto.v1.BindingServiceGrpc;
 import io.usher.proto.v1.CreateBindingRequest;
 import io.usher.proto.v1.CreateBindingResponse;
+import io.usher.proto.v1.DeleteBindingRequest;
 import io.usher.proto.v1.GetBindingResponse;
 import io.usher.proto.v1.ListBindingsRequest;
 import io.usher.proto.v1.ListBindingsResponse;
@@ -160,20 +161,36 @@ public final class BindingCommand extends CommandGroup {
     /** Deletes a binding. */
     @Command(
             name = "delete",
-            description = "Release a host from its owner. Running sessions continue.",
-            footer = "  usher binding delete h7 --yes")
-    static final class Delete extends DeleteCommand {
+            description = "Release a host from its owner. Running sessions continue. A host that its owner has used"
+                    + " goes to no other user until you bind it, reset it, or use --cleaned.",
+            footer = {"  usher binding delete h7 --yes", "  usher binding delete h7 --cleaned --yes"})
+    static final class Delete extends DestructiveCommand {
+
+        @Option(
+                names = "--cleaned",
+                description = "You have removed the owner's files, so any user may get the host."
+                        + " Also works after the binding was deleted.")
+        private boolean cleaned;
+
         @Parameters(paramLabel = "HOST", converter = NameConverter.Binding.class, description = "The host.")
         private String name;
 
         @Override
-        protected Deletion deletion() {
-            return new Deletion(
-                    BindingServiceGrpc.getDeleteBindingMethod(),
-                    name,
-                    "Delete " + name + " and release the host from its owner?",
-                    ChangeVerb.DELETE,
-                    "the binding of host");
+        protected String question() {
+            return cleaned
+                    ? "Let any user get host " + Wording.id(name) + ", with the files that are still on it?"
+                    : "Delete " + name + " and release the host from its owner?";
+        }
+
+        @Override
+        protected ExitCode change(BrokerClient broker, Printer printer) {
+            DeleteBindingRequest request = DeleteBindingRequest.newBuilder()
+                    .setName(name)
+                    .setCleaned(cleaned)
+                    .build();
+            printer.removed(broker.call(BindingServiceGrpc.getDeleteBindingMethod(), request), name);
+            printer.summary(ChangeVerb.DELETE, "the binding of host " + Wording.id(name));
+            return ExitCode.DONE;
         }
     }
 }

@@ -15,6 +15,7 @@ import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.HealthText;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.SettingsText;
+import io.usher.node.cli.output.table.HoldText;
 import io.usher.node.cli.output.table.HostTable;
 import io.usher.node.cli.power.HostPowerCommands;
 import io.usher.node.cli.schema.SettingOptions;
@@ -33,6 +34,7 @@ import io.usher.proto.v1.Power;
 import io.usher.proto.v1.RequestActionsRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -67,10 +69,12 @@ public final class HostCommand extends CommandGroup {
             printer.line("");
             HostTrustCommand.describe(host.getTrust()).forEach(printer::line);
         }
-        HostTable.helperHint(host).filter(hint -> printer.isForPeople()).ifPresent(hint -> {
-            printer.line("");
-            printer.line(hint);
-        });
+        Stream.concat(HoldText.hint(host).stream(), HostTable.helperHint(host).stream())
+                .filter(hint -> printer.isForPeople())
+                .forEach(hint -> {
+                    printer.line("");
+                    printer.line(hint);
+                });
     }
 
     /** Shows hosts. */

@@ -23,7 +23,7 @@ import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.mapping.AgentMapping;
-import io.usher.node.api.mapping.PoolMapping;
+import io.usher.node.api.mapping.MemoryMapping;
 import io.usher.node.primary.PingAnswer;
 import io.usher.node.primary.PingSchedule;
 import io.usher.node.replication.Freshness;
@@ -58,6 +58,9 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
 
     /** The registration for which the stream was opened. */
     private record Life(HostId host, HostIncarnation incarnation) {}
+
+    /** @param command as the site's feature level allows it */
+    private record Checked(RegisterHost command, Optional<Registered> inForce) {}
 
     private record Registered(Life life, ConnectResponse.Registered answer) {}
 
@@ -223,17 +226,18 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
         inventories.forget();
         Call call = calls.open(TIMEOUT);
         // After a failover all agents register at once. Most registrations change nothing, and need no log entry.
-        return call.read(Freshness.LINEARIZABLE, view -> inForce(wanted, view))
+        return call.read(Freshness.LINEARIZABLE, view -> check(MemoryMapping.allowed(wanted, view), view))
                 .thenCompose(found -> found.value()
+                        .inForce()
                         .<CompletionStage<Registered>>map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> commit(call, wanted)))
+                        .orElseGet(() -> commit(call, found.value().command())))
                 .thenCompose(this::begin);
     }
 
-    /** Returns the current registration, if the command would not change it. */
-    private Optional<Registered> inForce(RegisterHost command, BrokerView view) {
+    private Checked check(RegisterHost command, BrokerView view) {
         NewHostCheck.require(view, caller, command);
-        return view.host(command.id()).filter(command::isInForce).map(known -> registered(known, view));
+        Optional<Host> unchanged = view.host(command.id()).filter(known -> command.isInForce(known, view.applied()));
+        return new Checked(command, unchanged.map(known -> registered(known, view)));
     }
 
     private CompletionStage<Registered> commit(Call call, RegisterHost command) {
@@ -335,20 +339,19 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
             ordersSent = false;
         }
         Call call = calls.open(TIMEOUT);
-        var idleTimeout = call.read(Freshness.STALE, view -> PoolMapping.idleTimeout(view, speaker.host()));
         return inventories
                 .take(call, inventory, speaker.host(), speaker.incarnation())
-                .thenAcceptBoth(idleTimeout, (reply, timeout) -> {
-                    if (reply instanceof InventoryTaken taken) {
-                        var answer = AgentMapping.toProto(taken, inventory.getEpoch()).toBuilder();
-                        timeout.value().ifPresent(answer::setIdleTimeout);
-                        send(ConnectResponse.newBuilder()
-                                .setInventoryTaken(answer)
-                                .build());
-                    } else if (reply instanceof Refusal refusal && !haveRegisterIfDue(refusal)) {
-                        throw ApiException.of(refusal);
-                    }
-                });
+                .thenCompose(reply -> call.read(Freshness.STALE, view -> AgentMapping.standing(speaker.host(), view))
+                        .thenAccept(standing -> {
+                            if (reply instanceof InventoryTaken taken) {
+                                var answer = AgentMapping.toProto(taken, inventory.getEpoch()).toBuilder();
+                                send(ConnectResponse.newBuilder()
+                                        .setInventoryTaken(answer.mergeFrom(standing.value()))
+                                        .build());
+                            } else if (reply instanceof Refusal refusal && !haveRegisterIfDue(refusal)) {
+                                throw ApiException.of(refusal);
+                            }
+                        }));
     }
 
     private boolean haveRegisterIfDue(Refusal refusal) {

@@ -19,6 +19,7 @@ import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostCapabilities;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
+import io.usher.core.model.host.HostMemory;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.host.InventoryEntry;
 import io.usher.core.model.host.ObservedState;
@@ -72,6 +73,7 @@ public final class AgentMapping {
             return register;
         });
         Supplier<HostSettings> settings = HostMapping.proposed(checks, register);
+        Supplier<Optional<HostMemory>> memory = checks.check("register.memory", () -> MemoryMapping.toCore(register));
         return checks.result(() -> new RegisterHost(
                 host.get(),
                 pool.get(),
@@ -79,7 +81,8 @@ public final class AgentMapping {
                 register.getEndpoint(),
                 settings.get(),
                 register.getSessionLimit(),
-                capabilities(register)));
+                capabilities(register),
+                memory.get()));
     }
 
     private static HostCapabilities capabilities(ConnectRequest.Register register) {
@@ -226,7 +229,18 @@ public final class AgentMapping {
                 .setLogTime(Times.of(view.now()))
                 .setTicketKeys(keys(view))
                 .setBrokers(brokers(view));
+        MemoryMapping.files(host, view)
+                .filter(files -> host.files().remembered())
+                .ifPresent(builder::setFiles);
         return builder.setUserNames(userNames(view.names())).build();
+    }
+
+    /** Returns what the answer to an inventory takes from the host and its pool. */
+    public static ConnectResponse.InventoryTaken standing(HostId host, BrokerView view) {
+        var answer = ConnectResponse.InventoryTaken.newBuilder();
+        PoolMapping.idleTimeout(view, host).ifPresent(answer::setIdleTimeout);
+        view.host(host).flatMap(known -> MemoryMapping.files(known, view)).ifPresent(answer::setFiles);
+        return answer.build();
     }
 
     /** Returns which names mean the same user. */

@@ -40,8 +40,8 @@ public final class HostMapping {
     private static final EnumMapping<HostState, io.usher.proto.v1.Host.State> STATES =
             EnumMapping.of(HostState.class, io.usher.proto.v1.Host.State.class, "STATE_");
 
-    private static final EnumMapping<HostChange, HostEvent.Change> CHANGES =
-            EnumMapping.of(HostChange.class, HostEvent.Change.class, "CHANGE_", Set.of(HostChange.HEARD));
+    private static final EnumMapping<HostChange, HostEvent.Change> CHANGES = EnumMapping.of(
+            HostChange.class, HostEvent.Change.class, "CHANGE_", Set.of(HostChange.HEARD, HostChange.FILES_CHANGED));
 
     private static final EnumMapping<IdentityProof, Proof> PROOFS =
             EnumMapping.of(IdentityProof.class, Proof.class, "PROOF_");
@@ -192,8 +192,9 @@ public final class HostMapping {
 
     /** Returns the host with the values that follow from its pool and its sessions. */
     public static io.usher.proto.v1.Host toProto(HostCounts counted) {
-        return toProto(counted.host()).toBuilder()
-                .setEffectiveMaxSessions(counted.maxSessions())
+        var builder = toProto(counted.host()).toBuilder();
+        counted.hold().ifPresent(builder::setHold);
+        return builder.setEffectiveMaxSessions(counted.maxSessions())
                 .setSeatCount(counted.capacity())
                 .setSessionCount(counted.seats().taken())
                 .setPendingCount(counted.seats().pending())

@@ -1,9 +1,12 @@
 package io.usher.node.power.clone;
 
+import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
 import io.usher.core.model.power.Presence;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 
 /** What a clone carries on its hypervisor, so that no other machine is taken for it. */
 public record Mark(String site, String host, String uuid) {
@@ -12,6 +15,14 @@ public record Mark(String site, String host, String uuid) {
     /** Whether a text is the mark of any clone of the site. */
     public static boolean isOfSite(String text, String site) {
         return text.startsWith(PREFIX + site + ":");
+    }
+
+    /** Empty unless the text is the mark of a clone of the site. */
+    public static Optional<Mark> parse(String text, String site) {
+        List<String> parts = Splitter.on(':').splitToList(text);
+        return isOfSite(text, site) && parts.size() == 4
+                ? Optional.of(new Mark(site, parts.get(2), parts.get(3)))
+                : Optional.empty();
     }
 
     public String text() {

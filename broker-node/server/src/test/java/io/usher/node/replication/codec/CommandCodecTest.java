@@ -98,6 +98,14 @@ class CommandCodecTest {
     }
 
     @Test
+    void keepsWhatCommandsSayAboutTheFilesOnAHost() {
+        for (Command command : PowerSamples.WITH_FILES) {
+            Proposal proposal = new Proposal(REQUEST, command);
+            assertThat(CommandCodec.decode(CommandCodec.encode(proposal))).isEqualTo(proposal);
+        }
+    }
+
+    @Test
     void hasASampleOfEveryCommand() {
         Set<Class<?>> sampled =
                 Samples.commands().stream().map(Object::getClass).collect(Collectors.toSet());

@@ -259,7 +259,8 @@ final class ModelSamples {
             at(813, 5),
             Optional.of(LogonControl.DRAIN_UNTIL_RESTART),
             Optional.empty(),
-            Optional.of(HealthSamples.TRUST));
+            Optional.of(HealthSamples.TRUST),
+            Optional.of(PowerSamples.FILES));
 
     static final ActionOrder MESSAGE =
             new ActionOrder(ActionKind.MESSAGE, "Tonight", "We close at ten.", Duration.ofMillis(60_001));

@@ -1,18 +1,25 @@
 package io.usher.node.replication.codec;
 
+import io.usher.core.command.AdoptClone;
 import io.usher.core.command.Command;
 import io.usher.core.command.ControlHostPower;
+import io.usher.core.command.DeleteBinding;
 import io.usher.core.command.EnrollClone;
 import io.usher.core.command.MarkHostOff;
 import io.usher.core.command.PermitClone;
 import io.usher.core.command.PermitPowerCall;
+import io.usher.core.command.RegisterHost;
 import io.usher.core.command.ReportPower;
 import io.usher.core.command.ResumePool;
 import io.usher.core.command.ReviewPower;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.host.BindingOwner;
+import io.usher.core.model.host.HostFiles;
 import io.usher.core.model.host.HostId;
+import io.usher.core.model.host.HostMemory;
 import io.usher.core.model.host.HostSettings;
+import io.usher.core.model.pool.DedicationMode;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.power.CloneIdentity;
 import io.usher.core.model.power.CloneStage;
@@ -82,6 +89,16 @@ final class PowerSamples {
             true,
             Optional.of(CLONE));
 
+    private static final BindingOwner OWNER = new BindingOwner(DedicationMode.DEVICE, "pc-1");
+
+    static final HostFiles FILES = new HostFiles(true, Optional.of(OWNER), 80, true, true);
+
+    /** Commands of earlier levels with the fields of level 7. */
+    static final List<Command> WITH_FILES = List.of(
+            new DeleteBinding(ID, true),
+            new RegisterHost(ID, new PoolId("lab"), "agent", "h1:3389", HostSettings.DEFAULTS)
+                    .with(Optional.of(new HostMemory(90, ORDER, Optional.of(OWNER), 80))));
+
     static final List<Command> COMMANDS = List.of(
             new ControlHostPower(ID, PowerAction.RESET),
             new PermitPowerCall(ID, ORDER, Duration.ofMillis(30_001)),
@@ -89,6 +106,7 @@ final class PowerSamples {
             new MarkHostOff(ID, ORDER),
             new PermitClone(ID, ORDER, IDENTITY, "a".repeat(64), Duration.ofMillis(30_001)),
             new EnrollClone(ID, "a".repeat(64), "c".repeat(64)),
+            new AdoptClone(ID, new PoolId("lab"), IDENTITY, Optional.of(new Machine("kvm:gone"))),
             new ResumePool(new PoolId("lab")),
             new ReviewPower(List.of(new UtcOffset("America/Lima", -18_000))));
 

@@ -3,12 +3,13 @@ import { logOffHost, message, restart } from "./assist.js";
 import { offer } from "./dialog.js";
 import { drain, open, removeHost } from "./drain.js";
 import { settingsButtons } from "./host-forms.js";
+import { cleanedButton } from "./host-hold.js";
 import { trustButton } from "./host-trust.js";
 import { isNotOn, isRemovable, machineButtons, powerButtons } from "./power.js";
 
 /**
  * @typedef {import("./power.js").Host & { pool: string, logonControl: string, agentlessAddress: string,
- *   trust: import("./host-trust.js").Trust }} Host
+ *   trust: import("./host-trust.js").Trust } & import("./host-hold.js").Host} Host
  * @typedef {{ name: string, dedicated: string }} Pool
  */
 
@@ -26,7 +27,7 @@ export function hostButtons(host, pools) {
     isNotOn(host) ? [powerButtons(host), logons] : [logons, powerButtons(host)],
     isUp && host.sessionCount > 0
       && [offer("Message", message({ host: host.name })), offer("Log off", logOffHost(host))],
-    settingsButtons(host, pools), machineButtons(host),
+    settingsButtons(host, pools), machineButtons(host), cleanedButton(host),
     isUp ? offer("Restart", restart(host)) : isRemovable(host) && offer("Remove", removeHost(host))
   ];
 }

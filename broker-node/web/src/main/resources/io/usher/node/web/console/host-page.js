@@ -3,6 +3,7 @@ import { element, heading } from "./dom.js";
 import { hostButtons } from "./host-actions.js";
 import { hostFacts } from "./host-facts.js";
 import { healthProblems } from "./host-health.js";
+import { holdNote } from "./host-hold.js";
 import { hostTable } from "./hosts.js";
 import { sessionHelperNote } from "./launches.js";
 import { withMenu } from "./menu.js";
@@ -22,6 +23,6 @@ export function hostHeading(host, pools) {
   return [
     heading(`Host ${id(host.name)}`, withMenu(hostButtons(host, pools), 2)),
     element("div", { class: "card" }, hostTable(host), hostFacts(host), healthProblems(host), powerFailure(host),
-      sessionHelperNote(host))
+      holdNote(host), sessionHelperNote(host))
   ];
 }

@@ -8,6 +8,7 @@ import { historyCard, readHistory } from "./history.js";
 import { hostButtons } from "./host-actions.js";
 import { addWindowsHost } from "./host-forms.js";
 import { logonTime, runningState } from "./host-health.js";
+import { holdState } from "./host-hold.js";
 import { cpu, memory, seats } from "./host-load.js";
 import { addMachine } from "./join.js";
 import { withMenu } from "./menu.js";
@@ -30,7 +31,7 @@ const ONLY = new Map([
 const COLUMNS = [
   { head: "Host", order: "name", cell: (host) => element("a", { href: link({ find: host.name }) }, id(host.name)) },
   { head: "Pool", cell: (host) => element("a", { href: link({ pool: id(host.pool) }) }, id(host.pool)) },
-  { head: "State", order: "trouble", cell: condition },
+  { head: "State", order: "trouble", cell: (host) => [condition(host), holdState(host)].flat() },
   { head: "Sessions", order: "sessions", kind: "level", cell: seats },
   { head: "CPU", order: "cpu", kind: "number", cell: cpu },
   { head: "Memory", order: "memory", kind: "number", cell: memory },
