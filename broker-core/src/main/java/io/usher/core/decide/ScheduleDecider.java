@@ -1,5 +1,6 @@
 package io.usher.core.decide;
 
+import io.usher.core.command.Answer;
 import io.usher.core.command.Answer.ScheduleAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.CreateSchedule;
@@ -14,6 +15,7 @@ import io.usher.core.event.Event.ScheduleDeleted;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleAction;
@@ -104,9 +106,37 @@ final class ScheduleDecider {
     }
 
     private Ruling delete(DeleteSchedule command) {
-        return view.schedule(command.id()).isEmpty()
-                ? notFound(command.id())
-                : Ruling.done(new ScheduleDeleted(command.id()));
+        Optional<Schedule> schedule = view.schedule(command.id());
+        if (schedule.isEmpty()) {
+            return notFound(command.id());
+        }
+        List<Host> closed =
+                view.featureLevel().covers(FeatureLevel.CANCELLED_SCHEDULES) ? closedOnlyBy(schedule.get()) : List.of();
+        return new Ruling(new Answer.Done(), new LogonDecider(view, context).reopening(closed))
+                .with(new ScheduleDeleted(command.id()));
+    }
+
+    /** A host does not record which schedule has closed it. One that is about to restart opens by itself. */
+    private List<Host> closedOnlyBy(Schedule schedule) {
+        List<Schedule> others = view.schedules().stream()
+                .filter(other -> !other.id().equals(schedule.id()) && other.isUnderWay())
+                .toList();
+        return view.hostsOf(schedule.settings().pool()).stream()
+                .filter(host -> hasClosed(schedule, host) && others.stream().noneMatch(other -> hasClosed(other, host)))
+                .filter(host -> host.settings().logonControl() != LogonControl.DRAIN_UNTIL_RESTART
+                        || !view.isToReboot(host.id()))
+                .toList();
+    }
+
+    private static boolean hasClosed(Schedule schedule, Host host) {
+        ScheduleProgress progress = schedule.progress();
+        return schedule.isUnderWay()
+                && schedule.settings().pool().equals(host.pool())
+                && progress.batch()
+                        .map(batch -> batch.hosts().contains(host.id()))
+                        .orElse(true)
+                && schedule.settings().steps().subList(0, progress.stepsDone()).stream()
+                        .anyMatch(ScheduleStep::closes);
     }
 
     private Ruling run(RunScheduleStep command) {

@@ -8,10 +8,9 @@ import io.usher.core.model.session.Session;
 import java.util.Optional;
 
 /** Computes when an unattended session is to be logged off; never while its user is reconnecting. */
-final class LogOffTime {
+public interface LogOffTime {
 
-    private LogOffTime() {}
-
+    /** Empty for never. The view may be a draft, which shows the effect of other timeouts. */
     static Optional<LogTime> of(BrokerView view, Session session) {
         if (!session.state().isConfirmed()) {
             return Optional.empty();

@@ -44,10 +44,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The command that reverts a change. It follows from the audit entry alone, so that a repeated request gives the same
- * command. An update expects the object as the change left it: a later change is never overwritten. Only a host also
- * changes by itself, so before its change is reverted, the audit trail must be checked for later changes, and its
- * present etag expected.
+ * The command that reverts a change, as it follows from the audit entry alone. An update expects the object as the
+ * change left it; {@link #restoring} serves an object that has changed since.
  *
  * @param command reverts the change
  */
@@ -86,7 +84,7 @@ public record Reversal(Command command) {
             return Optional.empty();
         }
         Optional<Command> command = entry.former().isPresent()
-                ? Optional.of(back(entry, entry.former().get()))
+                ? Optional.of(restoring(entry, entry.former().get(), entry.position()))
                 : without(entry);
         return command.map(Reversal::new);
     }
@@ -121,37 +119,38 @@ public record Reversal(Command command) {
                 .map(made -> made.removal().apply(id(entry)));
     }
 
-    private static Command back(AuditEntry entry, Former former) {
+    /** The command that gives the object of an entry other settings, or creates it again. */
+    public static Command restoring(AuditEntry entry, Former former, LogPosition etag) {
         boolean isGone = entry.command().startsWith("Delete");
-        Optional<LogPosition> asLeft = Optional.of(entry.position());
+        Optional<LogPosition> expected = Optional.of(etag);
         if (former instanceof Pool pool) {
             return isGone
                     ? new CreatePool(pool.id(), pool.description(), pool.settings())
-                    : new UpdatePool(pool.id(), asLeft, pool.description(), pool.settings());
+                    : new UpdatePool(pool.id(), expected, pool.description(), pool.settings());
         }
         if (former instanceof Resource resource) {
             return isGone
                     ? new CreateResource(resource.id(), resource.kind(), resource.settings())
-                    : new UpdateResource(resource.id(), asLeft, resource.settings());
+                    : new UpdateResource(resource.id(), expected, resource.settings());
         }
         if (former instanceof Folder folder) {
             return isGone
                     ? new CreateFolder(folder.id(), folder.settings())
-                    : new UpdateFolder(folder.id(), asLeft, folder.settings());
+                    : new UpdateFolder(folder.id(), expected, folder.settings());
         }
         if (former instanceof Schedule schedule) {
             return isGone
                     ? new CreateSchedule(schedule.id(), schedule.settings())
-                    : new UpdateSchedule(schedule.id(), asLeft, schedule.settings());
+                    : new UpdateSchedule(schedule.id(), expected, schedule.settings());
         }
         if (former instanceof HostBinding binding) {
             return new CreateBinding(binding.pool(), binding.host(), binding.owner());
         }
         if (former instanceof HostSettings settings) {
-            return new UpdateHost(new HostId(id(entry)), Optional.empty(), settings);
+            return new UpdateHost(new HostId(id(entry)), expected, settings);
         }
         Site site = (Site) former;
-        return new UpdateSite(asLeft, site.displayName(), site.settings());
+        return new UpdateSite(expected, site.displayName(), site.settings());
     }
 
     /** Names of identities may contain slashes. */

@@ -1,6 +1,8 @@
 package io.usher.node.api;
 
 import io.grpc.stub.StreamObserver;
+import io.usher.core.command.Command;
+import io.usher.core.model.RequestId;
 import io.usher.core.model.audit.AuditEntry;
 import io.usher.core.model.audit.AuditForgotten;
 import io.usher.core.state.BrokerView;
@@ -54,24 +56,25 @@ public final class AuditGrpc extends AuditServiceGrpc.AuditServiceImplBase {
             if (request.getPosition().isEmpty()) {
                 throw InvalidFieldsException.of("position", "must be set, found nothing");
             }
-            return call.read(Freshness.LINEARIZABLE, view -> Reversals.of(view, request.getPosition()))
-                    .thenCompose(found -> found.value().isDone()
+            RequestId id = Call.requestId(request.getRequestId());
+            return call.read(Freshness.LINEARIZABLE, view -> Reversals.of(view, request.getPosition(), id))
+                    .thenCompose(found -> found.value().command().isEmpty()
                             ? CompletableFuture.completedFuture(reverted(call.header(found), found.value()))
                             : revert(call, found.value(), request));
         });
     }
 
     private static CompletionStage<RevertChangeResponse> revert(
-            Call call, Reversals reverting, RevertChangeRequest request) {
-        return Lockouts.check(call, reverting.command(), request)
-                .thenCompose(warnings -> call.submitReverting(
-                                reverting.entry().position(), reverting.command(), request.getRequestId())
+            Call call, Reversals.Undo reverting, RevertChangeRequest request) {
+        Command command = reverting.command().orElseThrow();
+        return Lockouts.check(call, command, request)
+                .thenCompose(warnings -> call.submitReverting(reverting.change(), command, request.getRequestId())
                         .thenApply(committed -> reverted(call.header(committed), reverting).toBuilder()
                                 .addAllWarnings(warnings)
                                 .build()));
     }
 
-    private static RevertChangeResponse reverted(ResponseHeader header, Reversals reverting) {
+    private static RevertChangeResponse reverted(ResponseHeader header, Reversals.Undo reverting) {
         return RevertChangeResponse.newBuilder()
                 .setHeader(header)
                 .setObject(reverting.object())

@@ -1,25 +1,26 @@
 package io.usher.node.api;
 
+import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
+import io.usher.core.command.DeleteBinding;
 import io.usher.core.command.Refusal.Detail;
-import io.usher.core.command.UpdateHost;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.RequestId;
 import io.usher.core.model.audit.AuditChange;
 import io.usher.core.model.audit.AuditEntry;
-import io.usher.core.model.host.Host;
+import io.usher.core.model.audit.Former;
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.host.HostId;
-import io.usher.core.model.pool.Pool;
+import io.usher.core.model.host.HostSettings;
+import io.usher.core.model.host.LogonControl;
 import io.usher.core.model.pool.PoolId;
-import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.FolderId;
-import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
-import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.security.Origin;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.audit.Reversal;
+import io.usher.node.api.call.Update;
 import io.usher.node.api.error.ApiException;
 import io.usher.proto.v1.ErrorReason;
 import java.util.List;
@@ -27,13 +28,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A change and the command that undoes it.
+ * Undoes one change of the audit log, as long as the fields that it has changed are as it left them.
  *
  * @param entry the change
- * @param command undoes the change
- * @param isDone whether the change has been undone, so that the command is not needed any more
  */
-record Reversals(AuditEntry entry, Command command, boolean isDone) {
+record Reversals(BrokerView view, AuditEntry entry) {
+
+    /**
+     * What undoes a change.
+     *
+     * @param object what the command restores
+     * @param command empty for a repeated request that has undone the change already
+     */
+    record Undo(LogPosition change, String object, Optional<Command> command) {}
 
     /**
      * Finds a change and the command that undoes it.
@@ -41,7 +48,7 @@ record Reversals(AuditEntry entry, Command command, boolean isDone) {
      * @param text position of the change, or its revision if that has only one change
      * @throws ApiException when the change is not kept or cannot be undone, or a later change depends on it
      */
-    static Reversals of(BrokerView view, String text) {
+    static Undo of(BrokerView view, String text, RequestId request) {
         List<AuditEntry> found = view.security().audit().stream()
                 .filter(entry -> entry.position().toString().equals(text)
                         || Long.toString(entry.position().index()).equals(text))
@@ -49,102 +56,142 @@ record Reversals(AuditEntry entry, Command command, boolean isDone) {
         if (found.isEmpty()) {
             throw ApiException.of(ErrorReason.ERROR_REASON_CHANGE_NOT_FOUND, new Detail("position", text));
         }
-        AuditEntry entry = found.get(0);
+        Reversals first = new Reversals(view, found.get(0));
         if (found.size() > 1) {
-            throw refused(
-                    entry,
-                    "this position has several changes, from " + entry.position() + " to "
+            throw first.refused(
+                    "this position has several changes, from " + found.get(0).position() + " to "
                             + found.get(found.size() - 1).position() + "; specify one of them");
         }
-        Command command = Reversal.of(entry)
+        Optional<Command> command = first.command(
+                view.answer(request).filter(Answer.class::isInstance).isPresent());
+        return new Undo(found.get(0).position(), first.object(), command);
+    }
+
+    /** A repeated request finds another etag, so the log would take its command for a different request. */
+    private Optional<Command> command(boolean isAnswered) {
+        Command plain = Reversal.of(entry)
                 .map(Reversal::command)
-                .orElseThrow(() -> refused(
-                        entry, "it is not reversible, it changed nothing, or the previous state was not recorded"));
-        Optional<LogPosition> later = since(view, entry).filter(changed -> !changed.equals(entry.position()));
-        if (later.isPresent()) {
-            throw ApiException.of(
-                    ErrorReason.ERROR_REASON_ETAG_MISMATCH,
-                    new Detail("expected", entry.position().toString()),
-                    new Detail("found", later.get().toString()));
+                .orElseThrow(() ->
+                        refused("it is not reversible, it changed nothing, or the previous state was not recorded"));
+        if (isAnswered
+                && later().anyMatch(other ->
+                        other.origin().flatMap(Origin::reverts).equals(Optional.of(entry.position())))) {
+            return Optional.empty();
         }
-        return command instanceof UpdateHost update
-                ? ofHost(view, entry, update)
-                : new Reversals(entry, command, /* isDone= */ false);
+        if (plain instanceof DeleteBinding delete) {
+            view.bindings().find(delete.host()).ifPresent(this::requireSameOwner);
+        }
+        Optional<Update.Versioned<Former>> present = present();
+        if (present.isEmpty() || entry.command().startsWith("Delete") || plain instanceof DeleteBinding) {
+            return Optional.of(plain);
+        }
+        Former now = present.get().object();
+        if (entry.former().isEmpty()) {
+            if (!settingsOf(asLeft(now)).equals(settingsOf(now))) {
+                throw refused("the object has been changed since");
+            }
+            return Optional.of(plain);
+        }
+        Former restored = restored(now);
+        if (restored.equals(now) && !isAnswered) {
+            throw refused("its fields have their former values already");
+        }
+        return restored.equals(now)
+                ? Optional.empty()
+                : Optional.of(Reversal.restoring(entry, restored, present.get().etag()));
     }
 
-    /**
-     * The settings of the host have not changed since, so the command expects its current etag, and fails if they
-     * change before it is applied. The etag also changes by itself, and a repeated request that expects another one
-     * would count as a different request; {@code isDone} avoids that.
-     */
-    private static Reversals ofHost(BrokerView view, AuditEntry entry, UpdateHost update) {
-        Optional<LogPosition> present = view.host(update.id()).map(Host::changed);
-        boolean isDone = view.security().audit().stream().anyMatch(other -> isReversal(other, entry));
-        return new Reversals(entry, new UpdateHost(update.id(), present, update.settings()), isDone);
+    private Former restored(Former now) {
+        FieldRestore restore = new FieldRestore(fieldsOf(entry));
+        try {
+            Former restored = restore.restore(entry.former().orElseThrow(), asLeft(now), now);
+            if (!restore.conflicts().isEmpty()) {
+                throw changedSince(restore.conflicts());
+            }
+            return restored;
+        } catch (IllegalArgumentException e) {
+            throw refused("with the later changes, " + e.getMessage());
+        }
     }
 
-    /** The object that the command restores. */
-    String object() {
-        return entry.changes().isEmpty() ? "" : entry.changes().get(0).object();
+    /** Returns the object as the change left it, which the next change has kept as its former one. */
+    private Former asLeft(Former now) {
+        Former left = now;
+        for (AuditEntry next :
+                later().filter(other -> !fieldsOf(other).isEmpty()).toList()) {
+            if (next.former().filter(now.getClass()::isInstance).isPresent()) {
+                left = next.former().get();
+                break;
+            }
+            // The object was too large to be kept.
+            List<String> unknown =
+                    fieldsOf(next).stream().filter(fieldsOf(entry)::contains).toList();
+            if (next.command().startsWith("Update") && !unknown.isEmpty()) {
+                throw changedSince(unknown);
+            }
+        }
+        // Restarts, schedules and changes of whole pools open and close hosts without keeping their settings.
+        Optional<LogonControl> control = entry.changes().stream()
+                .filter(change -> change.field().equals("logonControl"))
+                .map(change -> LogonControl.valueOf(change.after()))
+                .findFirst();
+        return left instanceof HostSettings host && control.isPresent() ? host.withLogonControl(control.get()) : left;
     }
 
-    /**
-     * Returns when the object that is to be removed or decided again was last changed. For an update the core itself
-     * compares the contents.
-     */
-    private static Optional<LogPosition> since(BrokerView view, AuditEntry entry) {
-        String object = entry.changes().isEmpty() ? "" : entry.changes().get(0).object();
-        String id = object.substring(object.indexOf('/') + 1);
-        return switch (entry.command()) {
-            case "CreatePool" -> view.pool(new PoolId(id)).map(Pool::changed);
-            case "CreateResource" -> view.resource(new ResourceId(id)).map(Resource::changed);
-            case "CreateFolder" -> view.folder(new FolderId(id)).map(Folder::changed);
-            case "CreateSchedule" -> view.schedule(new ScheduleId(id)).map(Schedule::created);
-            case "CreateBinding" -> view.bindings().find(new HostId(id)).map(HostBinding::changed);
-            case "GrantRole", "RevokeRole" -> decided(view, entry);
-            case "UpdateHost", "ControlHostLogons" ->
-                view.host(new HostId(id)).flatMap(host -> configured(view, entry, host));
+    /** A host that was bound at its first use has no entry. */
+    private void requireSameOwner(HostBinding binding) {
+        if (view.security().audit().stream()
+                .noneMatch(other -> other.position().equals(binding.changed())
+                        && other.changes().equals(entry.changes()))) {
+            throw changedSince(List.of("owner"));
+        }
+    }
+
+    private Optional<Update.Versioned<Former>> present() {
+        String[] name = object().split("/", 2);
+        return switch (name[0]) {
+            case "pools" -> view.pool(new PoolId(name[1])).map(pool -> new Update.Versioned<>(pool, pool.changed()));
+            case "resources" ->
+                view.resource(new ResourceId(name[1])).map(one -> new Update.Versioned<>(one, one.changed()));
+            case "folders" -> view.folder(new FolderId(name[1])).map(one -> new Update.Versioned<>(one, one.changed()));
+            case "schedules" ->
+                view.schedule(new ScheduleId(name[1])).map(one -> new Update.Versioned<>(one, one.created()));
+            case "hosts" ->
+                view.host(new HostId(name[1])).map(host -> new Update.Versioned<>(host.settings(), host.changed()));
+            case "sites" -> view.site().map(site -> new Update.Versioned<>(site, site.changed()));
             default -> Optional.empty();
         };
     }
 
-    /** Returns when the settings of a host were last changed. */
-    private static Optional<LogPosition> configured(BrokerView view, AuditEntry entry, Host host) {
-        RecordedSettings known = new RecordedSettings(view, host);
-        Optional<LogPosition> latest = known.latestOf(others(view, entry).toList());
-        if (latest.equals(Optional.of(entry.position())) && known.wouldDrainAgain(entry)) {
-            throw refused(entry, "the host was drained until its next restart, and has restarted since");
-        }
-        return latest;
+    /** The command that would set all of the object's settings compares them, and nothing else. */
+    private Command settingsOf(Former object) {
+        return Reversal.restoring(entry, object, LogPosition.NONE);
     }
 
-    /** Returns when a role was last granted or revoked. */
-    private static Optional<LogPosition> decided(BrokerView view, AuditEntry entry) {
-        AuditChange role = entry.changes().get(0);
-        return others(view, entry)
-                .filter(other -> other.changes().stream().anyMatch(change -> isSameRole(change, role)))
-                .map(AuditEntry::position)
-                .reduce((earlier, later) -> later);
+    /** The fields of this change's object that an entry has changed. A schedule's progress is no setting. */
+    private List<String> fieldsOf(AuditEntry other) {
+        return other.changes().stream()
+                .filter(change ->
+                        change.object().equals(object()) && !change.field().startsWith("progress."))
+                .map(AuditChange::field)
+                .toList();
     }
 
-    /** Ignores the change that undid this one, so that a repeated request gets its first answer. */
-    private static Stream<AuditEntry> others(BrokerView view, AuditEntry entry) {
-        return view.security().audit().stream().filter(other -> !isReversal(other, entry));
+    private Stream<AuditEntry> later() {
+        return view.security().audit().stream()
+                .dropWhile(other -> !other.position().equals(entry.position()))
+                .skip(1);
     }
 
-    private static boolean isReversal(AuditEntry other, AuditEntry entry) {
-        return other.origin().flatMap(Origin::reverts).equals(Optional.of(entry.position()));
+    private String object() {
+        return entry.changes().get(0).object();
     }
 
-    private static boolean isSameRole(AuditChange one, AuditChange other) {
-        return one.object().equals(other.object()) && roleOf(one).equals(roleOf(other));
+    private ApiException changedSince(List<String> fields) {
+        return refused("a later change has set " + String.join(", ", fields).replace("settings.", ""));
     }
 
-    private static String roleOf(AuditChange change) {
-        return change.before().isEmpty() ? change.after() : change.before();
-    }
-
-    private static ApiException refused(AuditEntry entry, String why) {
+    private ApiException refused(String why) {
         return ApiException.of(
                 ErrorReason.ERROR_REASON_NOT_REVERTIBLE,
                 new Detail("position", Long.toString(entry.position().index())),

@@ -201,7 +201,7 @@ class AuditGrpcTest {
         describe("first");
         String first = latest().getPosition();
         describe("second");
-        assertThat(Errors.of(() -> revert(first, "")).reason()).isEqualTo("ETAG_MISMATCH");
+        assertThat(Errors.of(() -> revert(first, "")).reason()).isEqualTo("NOT_REVERTIBLE");
 
         String made = list(ListAuditEntriesRequest.newBuilder().setCommand("CreateResource"))
                 .getEntries(0)
@@ -213,20 +213,16 @@ class AuditGrpcTest {
                                 .setDisplayName("new"))
                         .setUpdateMask(FieldMask.newBuilder().addPaths("display_name"))
                         .build());
-        assertThat(Errors.of(() -> revert(made, "")).reason()).isEqualTo("ETAG_MISMATCH");
+        assertThat(Errors.of(() -> revert(made, "")).reason()).isEqualTo("NOT_REVERTIBLE");
     }
 
     @Test
-    void refusesToTakeBackWhatWasDecidedAnewAboutARole() {
-        grant("cn:bob");
-        revoke("cn:bob");
-        String first = latest().getPosition();
+    void grantsARevokedRoleAgainOnce() {
         grant("cn:bob");
         revoke("cn:bob");
         String second = latest().getPosition();
         grant("cn:carl");
 
-        assertThat(Errors.of(() -> revert(first, "")).reason()).isEqualTo("ETAG_MISMATCH");
         assertThat(revert(second, "request-1").getObject()).isEqualTo("roles/cn:bob");
         assertThat(revert(second, "request-1").getObject()).isEqualTo("roles/cn:bob");
         assertThat(latest().getReverts()).isEqualTo(second);

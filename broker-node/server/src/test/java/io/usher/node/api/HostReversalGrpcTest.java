@@ -66,9 +66,7 @@ class HostReversalGrpcTest {
         String other = describe("h2", "another host");
         restart("h1");
 
-        assertThat(Errors.of(() -> revert(first)).metadata())
-                .containsEntry("expected", first)
-                .containsEntry("found", second);
+        assertThat(Errors.of(() -> revert(first)).message()).contains("a later change has set description");
         revert(second);
         revert(other);
         assertThat(host("h1").getDescription()).isEqualTo("first");
@@ -87,16 +85,17 @@ class HostReversalGrpcTest {
 
     /** Only the first hosts of a large pool are on record. */
     @Test
-    void refusesWhenItsPoolWasDrainedSince() {
+    void refusesWhenItsPoolWasDisabledSince() {
         for (int n = 100; n < 200; n++) {
             api.addHost("h" + n);
         }
-        String change = describe("h199", "first");
-        api.broker.apply(new ControlPoolLogons(new PoolId("office"), LogonControl.DRAIN, true));
+        control("h199", LogonControl.DRAIN);
+        String change = latest();
+        api.broker.apply(new ControlPoolLogons(new PoolId("office"), LogonControl.DISABLED, true));
         assertThat(entries().get(entries().size() - 1).getChangesList())
                 .noneMatch(drained -> drained.getObject().equals("hosts/h199"));
 
-        assertThat(Errors.of(() -> revert(change)).reason()).isEqualTo("ETAG_MISMATCH");
+        assertThat(Errors.of(() -> revert(change)).reason()).isEqualTo("NOT_REVERTIBLE");
     }
 
     @Test
@@ -105,10 +104,10 @@ class HostReversalGrpcTest {
         String change = describe("h1", "first");
         restart("h1");
 
-        Errors refused = Errors.of(() -> revert(change));
+        revert(change);
 
-        assertThat(refused.reason()).isEqualTo("NOT_REVERTIBLE");
-        assertThat(refused.message()).contains("drained until its next restart");
+        assertThat(host("h1").getDescription()).isEmpty();
+        assertThat(host("h1").getLogonControl()).isEqualTo(io.usher.proto.v1.LogonControl.LOGON_CONTROL_ENABLED);
     }
 
     /** Its agent was started again. */

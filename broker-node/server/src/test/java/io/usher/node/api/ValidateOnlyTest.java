@@ -101,7 +101,7 @@ class ValidateOnlyTest {
             Map.entry("StartShadow", "it changes nothing, and is only put on record"),
             Map.entry("PrepareLogon", "it changes nothing, and is only put on record"));
 
-    private final Map<String, MethodDescriptor<Message, Message>> methods = methods();
+    private final Map<String, MethodDescriptor<Message, Message>> methods = TextCalls.METHODS;
     private final Set<String> tried = new TreeSet<>();
     private final ApiFixture api = new ApiFixture().furnish();
 
@@ -280,7 +280,7 @@ class ValidateOnlyTest {
         Errors tried = Errors.of(() -> ask("CreatePool", "pool_id: 'lab' validate_only: true"));
 
         assertThat(tried.reason()).isEqualTo("NO_PRIMARY");
-        assertThat(tried.metadata()).containsEntry("detail", "only the primary can evaluate a dry run");
+        assertThat(tried.metadata()).containsEntry("detail", "only the primary can evaluate a change");
     }
 
     @Test
@@ -333,14 +333,7 @@ class ValidateOnlyTest {
     }
 
     private Message ask(String name, String request) {
-        MethodDescriptor<Message, Message> method = Objects.requireNonNull(methods.get(name), name);
-        Message.Builder message = prototype(method).newBuilderForType();
-        try {
-            TextFormat.merge(request, message);
-        } catch (TextFormat.ParseException e) {
-            throw new AssertionError(name + " takes no " + request, e);
-        }
-        return ClientCalls.blockingUnaryCall(api.channel, method, CallOptions.DEFAULT, message.build());
+        return new TextCalls(api.channel).ask(name, request);
     }
 
     private static String etag(Message response, String object) {
@@ -363,29 +356,8 @@ class ValidateOnlyTest {
     private Set<String> withField() {
         return methods.entrySet().stream()
                 .filter(method ->
-                        prototype(method.getValue()).getDescriptorForType().findFieldByName("validate_only") != null)
+                        TextCalls.prototype(method.getValue()).getDescriptorForType().findFieldByName("validate_only") != null)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static Message prototype(MethodDescriptor<Message, Message> method) {
-        return Objects.requireNonNull(
-                ((PrototypeMarshaller<Message>) method.getRequestMarshaller()).getMessagePrototype());
-    }
-
-    /** Every call of the API by its own name. */
-    @SuppressWarnings("unchecked") // All messages of the API are messages.
-    private static Map<String, MethodDescriptor<Message, Message>> methods() {
-        Map<String, MethodDescriptor<Message, Message>> methods = new TreeMap<>();
-        try {
-            CompletenessTest.services().stream()
-                    .filter(service -> service.getName().startsWith("usher.v1."))
-                    .flatMap(service -> service.getMethods().stream())
-                    .forEach(method -> methods.put(
-                            String.valueOf(method.getBareMethodName()), (MethodDescriptor<Message, Message>) method));
-        } catch (ReflectiveOperationException | IOException e) {
-            throw new AssertionError(e);
-        }
-        return methods;
     }
 }

@@ -14,6 +14,7 @@ import com.google.protobuf.util.JsonFormat;
 import com.google.rpc.BadRequest;
 import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
+import com.google.rpc.PreconditionFailure;
 import com.google.rpc.RetryInfo;
 import com.google.rpc.Status;
 import java.util.Base64;
@@ -31,8 +32,11 @@ public final class ErrorText {
             Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER)));
 
     /** Details that are also given as text for people. */
-    private static final List<Message> READABLE =
-            List.of(ErrorInfo.getDefaultInstance(), BadRequest.getDefaultInstance(), RetryInfo.getDefaultInstance());
+    private static final List<Message> READABLE = List.of(
+            ErrorInfo.getDefaultInstance(),
+            BadRequest.getDefaultInstance(),
+            PreconditionFailure.getDefaultInstance(),
+            RetryInfo.getDefaultInstance());
 
     private ErrorText() {}
 

@@ -4,7 +4,6 @@ import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
-import io.usher.node.cli.option.Confirmation;
 import io.usher.node.cli.option.ConnectionOptions;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
@@ -16,7 +15,6 @@ import io.usher.proto.v1.StartRotationRequest;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Starts a rotation of the site's CAs, or returns to the one in progress, and waits for it. */
@@ -51,9 +49,6 @@ final class RotateCommand extends ChangeCommand {
             description = "How long to wait for the end of the rotation. Default: ${DEFAULT-VALUE}.")
     private Duration timeout = Duration.ZERO;
 
-    @Mixin
-    private Confirmation confirmation;
-
     @Override
     protected ExitCode run(BrokerClient broker, Printer printer) {
         GetAuthorityStatusResponse status = CaCommand.status(broker);
@@ -75,9 +70,7 @@ final class RotateCommand extends ChangeCommand {
     }
 
     private void confirm(String question) {
-        if (!isDryRun()) {
-            confirmation.require(this, question);
-        }
+        askFirst("cannot be undone", question);
     }
 
     private void skip(BrokerClient broker, Rotation rotation) {

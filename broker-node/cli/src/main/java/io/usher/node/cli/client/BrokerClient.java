@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The API of a site as one command uses it: with the request id of the user, as a dry run, or of one broker alone. */
 public final class BrokerClient implements AutoCloseable {
@@ -19,9 +20,21 @@ public final class BrokerClient implements AutoCloseable {
     private final CallSettings settings;
     private final Map<String, Address> servers = new LinkedHashMap<>();
     private final SiteClient client;
+    private final Optional<Review> review;
     private volatile boolean isAnswered;
 
+    /** Stands between a command and each change that it sends. */
+    public interface Review {
+        /** Returns the answer to a change; {@code call} sends a request. */
+        <Q extends Message, A extends Message> A send(Q request, Function<Q, A> call);
+    }
+
     public BrokerClient(ChannelSource source, CallSettings settings) {
+        this(source, settings, Optional.empty());
+    }
+
+    private BrokerClient(ChannelSource source, CallSettings settings, Optional<Review> review) {
+        this.review = review;
         this.source = source;
         this.settings = settings;
         settings.servers().forEach(server -> servers.put(server.toString(), server));
@@ -66,7 +79,9 @@ public final class BrokerClient implements AutoCloseable {
         Q identified = settings.requestId()
                 .map(id -> RequestFields.withRequestId(request, id))
                 .orElse(request);
-        return client.call(method, settings.isDryRun() ? RequestFields.asDryRun(identified) : identified, timeout);
+        Q change = settings.isDryRun() ? RequestFields.asDryRun(identified) : identified;
+        Function<Q, A> call = sent -> client.call(method, sent, timeout);
+        return review.isPresent() ? review.get().send(change, call) : call.apply(change);
     }
 
     /**
@@ -78,14 +93,19 @@ public final class BrokerClient implements AutoCloseable {
         client.follow(watch);
     }
 
-    /** Returns a client whose mutations are dry runs. */
+    /** Returns a client whose mutations pass a review. */
+    public BrokerClient reviewedBy(Review reviewer) {
+        return new BrokerClient(source, settings, Optional.of(reviewer));
+    }
+
+    /** Returns a client whose mutations are dry runs, without a review. */
     public BrokerClient asDryRun() {
         return new BrokerClient(source, settings.asDryRun());
     }
 
     /** Returns a client for a single broker. The caller closes it. */
     public BrokerClient only(Address server) {
-        return new BrokerClient(source, settings.only(server));
+        return new BrokerClient(source, settings.only(server), review);
     }
 
     @Override

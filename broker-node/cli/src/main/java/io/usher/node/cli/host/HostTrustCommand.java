@@ -3,7 +3,6 @@ package io.usher.node.cli.host;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
-import io.usher.node.cli.option.Confirmation;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -51,9 +49,6 @@ final class HostTrustCommand extends ChangeCommand {
             negatable = true,
             description = "With --certificate: whether the host must use NLA. Default: as before.")
     private Optional<Boolean> nla = Optional.empty();
-
-    @Mixin
-    private Confirmation confirmation;
 
     @Override
     public ExitCode run(BrokerClient broker, Printer printer) {
@@ -98,9 +93,7 @@ final class HostTrustCommand extends ChangeCommand {
             throw usage("no gateway has seen a new identity of " + name + "; to set one, give --certificate");
         }
         describe(trust).forEach(this::printNote);
-        if (!isDryRun()) {
-            confirmation.require(this, "decides who receives users' passwords", "Trust what " + name + " presents?");
-        }
+        askFirst("decides who receives users' passwords", "Trust what " + name + " presents?");
         return trust.getPresented();
     }
 

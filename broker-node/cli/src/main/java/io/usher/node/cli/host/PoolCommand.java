@@ -5,7 +5,6 @@ import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
-import io.usher.node.cli.option.Confirmation;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.option.ReadCommand;
 import io.usher.node.cli.output.ChangeVerb;
@@ -146,15 +145,11 @@ public final class PoolCommand extends CommandGroup {
         @Mixin
         private PartialUpdate update;
 
-        @Mixin
-        private Confirmation confirmation;
-
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
             Pool.Builder pool = Pool.newBuilder().setName(name);
             UpdatePoolRequest request =
                     update.request(PoolServiceGrpc.getUpdatePoolMethod(), pool, settings.fill(pool));
-            PowerChecks.confirmResets(this, confirmation, broker, request);
             PowerChecks.warnIfIneffective(this, broker, request);
             UpdatePoolResponse response = broker.call(PoolServiceGrpc.getUpdatePoolMethod(), request);
             printer.one(response, response.getPool(), PoolTable.settings());

@@ -59,7 +59,11 @@ public abstract class ClientCommand implements Callable<Integer> {
 
     private BrokerClient connect(BrokersToAsk brokers) {
         BrokerClient broker = connection.connect(spec, brokers, requestId());
-        return isDryRun() ? broker.asDryRun() : broker;
+        return reviewed(isDryRun() ? broker.asDryRun() : broker);
+    }
+
+    BrokerClient reviewed(BrokerClient broker) {
+        return broker;
     }
 
     /** Does what the command is for. */

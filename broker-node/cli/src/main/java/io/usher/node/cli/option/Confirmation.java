@@ -11,39 +11,34 @@ import picocli.CommandLine.ParameterException;
 public final class Confirmation {
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask for confirmation. Required without a terminal.")
+            description =
+                    "Do not ask for confirmation. Without a terminal, a change that needs one fails without this.")
     private boolean yes;
-
-    /**
-     * Asks before a change that cannot be undone, unless it was confirmed in advance; throws if the answer is not yes.
-     */
-    public void require(ClientCommand command, String question) {
-        require(command, "cannot be undone", question);
-    }
 
     /**
      * Asks, unless it was confirmed in advance; throws if the answer is not yes.
      *
      * @param caution what the command does that needs a confirmation
      */
-    public void require(ClientCommand command, String caution, String question) {
-        require(command.spec(), command.surroundings().terminal(), caution, question);
+    public void require(CommandSpec spec, Terminal terminal, String caution, String question) {
+        if (mustAsk(spec, terminal, caution)) {
+            ask(terminal, question);
+        }
     }
 
-    /** The same for a command that asks no broker. */
-    public void require(CommandSpec spec, Terminal terminal, String caution, String question) {
+    /** Whether it was not confirmed in advance; throws if there is nobody to ask then. */
+    boolean mustAsk(CommandSpec spec, Terminal terminal, String caution) {
         if (!yes && !terminal.isInteractive()) {
             throw new ParameterException(
                     spec.commandLine(), "'" + spec.qualifiedName() + "' " + caution + "; confirm with --yes");
         }
-        if (!yes && !terminal.confirms(question)) {
-            throw declined();
-        }
+        return !yes;
     }
 
-    /** The failure of a command whose question was not answered with yes. */
-    public static CommandFailedException declined() {
-        return new CommandFailedException(
-                ExitCode.FAILED, "nothing was changed", "the change was not confirmed", "answer y, or give --yes");
+    static void ask(Terminal terminal, String question) {
+        if (!terminal.confirms(question)) {
+            throw new CommandFailedException(
+                    ExitCode.FAILED, "nothing was changed", "the change was not confirmed", "answer y, or give --yes");
+        }
     }
 }

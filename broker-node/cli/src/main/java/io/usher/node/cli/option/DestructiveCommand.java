@@ -3,19 +3,14 @@ package io.usher.node.cli.option;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.output.Printer;
-import picocli.CommandLine.Mixin;
 
 /** A change that destroys something, or overwrites a setting: it needs a confirmation, except in a dry run. */
 public abstract class DestructiveCommand extends ChangeCommand {
-    @Mixin
-    private Confirmation confirmation;
 
     @Override
     protected final ExitCode run(BrokerClient broker, Printer printer) {
         check();
-        if (!isDryRun()) {
-            confirmation.require(this, caution(), question());
-        }
+        askFirst(caution(), question());
         return change(broker, printer);
     }
 

@@ -4,7 +4,6 @@ import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
-import io.usher.node.cli.option.Confirmation;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
@@ -54,9 +53,6 @@ public final class ApplyCommand extends ChangeCommand {
             description = "Also delete objects that are not in the files, for the kinds that have a section there."
                     + " Hosts are never deleted.")
     private boolean prune;
-
-    @Mixin
-    private Confirmation confirmation;
 
     @Mixin
     private BatchOptions batch;
@@ -124,7 +120,6 @@ public final class ApplyCommand extends ChangeCommand {
                     change.getCreatePool().getPoolId(),
                     change.getCreatePool().getPool());
         } else if (change.hasUpdatePool()) {
-            PowerChecks.confirmResets(this, confirmation, broker, change.getUpdatePool());
             PowerChecks.warnIfIneffective(this, broker, change.getUpdatePool());
         }
     }
@@ -135,10 +130,10 @@ public final class ApplyCommand extends ChangeCommand {
                         ? Stream.of(step.change().getObject())
                         : ConfigPlan.pruned(step))
                 .toList();
-        if (!deleted.isEmpty() && !isDryRun()) {
+        if (!deleted.isEmpty()) {
             String names = deleted.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
             String more = deleted.size() > MAX_NAMED ? " and " + (deleted.size() - MAX_NAMED) + " more" : "";
-            confirmation.require(this, "would delete " + names + more, "Delete " + names + more + "?");
+            askFirst("would delete " + names + more, "Delete " + names + more + "?");
         }
     }
 

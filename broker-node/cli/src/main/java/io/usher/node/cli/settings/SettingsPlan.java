@@ -78,7 +78,11 @@ public final class SettingsPlan {
         if (from.getConfigCount() > 0) {
             plan.first.addAll(ConfigPlan.toCopy(from.getConfigList(), ServedConfig.read(broker)));
         }
-        return plan.of(export.kinds(), export);
+        try (BrokerClient trial = broker.asDryRun()) {
+            return plan.of(export.kinds(), export).stream()
+                    .flatMap(step -> KeptProtections.of(step, trial))
+                    .toList();
+        }
     }
 
     private List<PlannedChange> of(Set<SettingsKind> kinds, DesiredSettings desired) {

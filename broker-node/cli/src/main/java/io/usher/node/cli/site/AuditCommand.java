@@ -1,11 +1,9 @@
 package io.usher.node.cli.site;
 
 import com.google.protobuf.Timestamp;
-import io.usher.client.CallFailedException;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.ExitCode;
-import io.usher.node.cli.FailureText;
 import io.usher.node.cli.PageReader;
 import io.usher.node.cli.Subcommands;
 import io.usher.node.cli.client.BrokerClient;
@@ -198,7 +196,7 @@ public final class AuditCommand extends CommandGroup {
             description = {
                 "Revert a change with a new change: settings get their old values, new objects are removed, and"
                         + " removed objects are created again.",
-                "Refused if the object has changed since."
+                "Refused if a later change has set one of the same fields."
             },
             footer = {"  usher audit list --object pools/office", "  usher audit revert 812 --yes"})
     static final class Revert extends DestructiveCommand {
@@ -222,33 +220,14 @@ public final class AuditCommand extends CommandGroup {
 
         @Override
         public ExitCode change(BrokerClient broker, Printer printer) {
-            RevertChangeResponse response = revert(broker);
+            RevertChangeRequest request =
+                    RevertChangeRequest.newBuilder().setPosition(revision).build();
+            RevertChangeResponse response =
+                    broker.call(AuditServiceGrpc.getRevertChangeMethod(), lockout.addTo(request, this));
             LockoutOption.warn(this, response.getWarningsList());
             printer.removed(response, response.getObject());
             printer.summary(ChangeVerb.REVERT, "change " + revision + " of " + response.getObject());
             return ExitCode.DONE;
-        }
-
-        private RevertChangeResponse revert(BrokerClient broker) {
-            try {
-                return broker.call(
-                        AuditServiceGrpc.getRevertChangeMethod(),
-                        lockout.addTo(
-                                RevertChangeRequest.newBuilder()
-                                        .setPosition(revision)
-                                        .build(),
-                                this));
-            } catch (CallFailedException e) {
-                if (!e.details().decisive().reason().equals(Optional.of("ETAG_MISMATCH"))) {
-                    throw e;
-                }
-                // The usual advice is to give the new etag, but this command has no such option.
-                throw new CommandFailedException(
-                        ExitCode.of(e.details()),
-                        "cannot revert change " + revision,
-                        FailureText.why(e.details()),
-                        "revert the later changes of the object first, see 'usher audit list --object'");
-            }
         }
     }
 }

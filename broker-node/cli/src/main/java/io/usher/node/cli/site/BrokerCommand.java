@@ -190,7 +190,11 @@ public final class BrokerCommand extends CommandGroup {
                 throw new ParameterException(
                         spec().commandLine(), name + " cannot replace itself; specify another broker with --with");
             }
-            confirmation.require(this, "Replace " + name + " with brokers/" + id + " and remove it permanently?");
+            confirmation.require(
+                    spec(),
+                    surroundings().terminal(),
+                    "cannot be undone",
+                    "Replace " + name + " with brokers/" + id + " and remove it permanently?");
             BrokerChanges.replace(broker, spec(), name, id);
             printer.name("brokers/" + id);
             printer.summary(ChangeVerb.REPLACE, "broker " + Wording.id(name) + " with " + id);

@@ -3,7 +3,6 @@ package io.usher.node.cli.site;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
-import io.usher.node.cli.option.Confirmation;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
@@ -11,7 +10,6 @@ import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.SetLogTimeRequest;
 import io.usher.proto.v1.SetLogTimeResponse;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Sets log time to the clocks of the brokers. */
 @Command(
@@ -24,14 +22,9 @@ import picocli.CommandLine.Mixin;
         footer = {"  usher cluster set-time --dry-run", "  usher cluster set-time --yes"})
 final class SetTimeCommand extends ChangeCommand {
 
-    @Mixin
-    private Confirmation confirmation;
-
     @Override
     protected ExitCode run(BrokerClient broker, Printer printer) {
-        if (!isDryRun()) {
-            confirmation.require(this, "changes when schedules run", "Set log time to the clocks of the brokers?");
-        }
+        askFirst("changes when schedules run", "Set log time to the clocks of the brokers?");
         SetLogTimeResponse response =
                 broker.call(ClusterServiceGrpc.getSetLogTimeMethod(), SetLogTimeRequest.getDefaultInstance());
         printer.summary(

@@ -68,8 +68,8 @@ final class SettingsCommand {
             description = {
                 "Copy the settings of another site to this one: folders, pools, resources, rules, schedules,"
                         + " notification rules, roles, security settings, and the settings of the site itself except"
-                        + " its display name. Nothing is deleted, and no role is revoked; hosts, sessions, bindings,"
-                        + " brokers and keys stay as they are.",
+                        + " its display name. Nothing is deleted, no role is revoked, and no security setting is"
+                        + " weakened; hosts, sessions, bindings, brokers and keys stay as they are.",
                 "Objects of the same name are replaced, unless they change meanwhile. The site checks all changes"
                         + " first; if it refuses one, nothing is changed. If the copy still stops half-way, the"
                         + " command shows what was done; run it again for the rest.",

@@ -4,7 +4,6 @@ import com.google.protobuf.Message;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ChangeCommand;
-import io.usher.node.cli.option.Confirmation;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Column;
 import io.usher.node.cli.output.Printer;
@@ -47,13 +46,6 @@ abstract class ConfigChangeCommand extends ChangeCommand {
 
     @Option(names = "--etag", paramLabel = "ETAG", description = "Change only if the configuration has this etag.")
     private String etag = "";
-
-    @Option(
-            names = {"-y", "--yes"},
-            description =
-                    "Do not ask before sign-ins are ended, or the site's address is removed. Without a terminal, the"
-                            + " latter needs this option.")
-    private boolean isConfirmed;
 
     final ExitCode save(
             BrokerClient broker, Printer printer, SiteValues values, List<SiteConfigValue> given, String user) {
@@ -139,13 +131,9 @@ abstract class ConfigChangeCommand extends ChangeCommand {
                     .setSharedAddress(address)
                     .build();
         }
-        if (!isDryRun() && !isConfirmed) {
-            new Confirmation()
-                    .require(
-                            this,
-                            "disconnects the users at the site's address",
-                            "Remove the address of the site, and disconnect its users?");
-        }
+        askFirst(
+                "disconnects the users at the site's address",
+                "Remove the address of the site, and disconnect its users?");
         return RemoveSharedAddressRequest.getDefaultInstance();
     }
 
@@ -186,13 +174,13 @@ abstract class ConfigChangeCommand extends ChangeCommand {
     }
 
     private void confirmSignOuts(BrokerClient broker, UpdateSiteConfigRequest request) {
-        if (isDryRun() || isConfirmed || !surroundings().terminal().isInteractive()) {
+        if (isDryRun() || !surroundings().terminal().isInteractive()) {
             return;
         }
         int count = dryRun(broker, request).getEndedSignIns();
         String question = "This ends " + count + (count == 1 ? " sign-in" : " sign-ins") + ". Continue?";
-        if (count > 0 && !surroundings().terminal().confirms(question)) {
-            throw Confirmation.declined();
+        if (count > 0) {
+            askFirst("ends sign-ins", question);
         }
     }
 

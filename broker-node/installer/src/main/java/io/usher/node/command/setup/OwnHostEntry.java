@@ -76,6 +76,8 @@ public record OwnHostEntry(MachineFolders folders) {
             var unused = broker.call(
                     HostServiceGrpc.getDeleteHostMethod(),
                     DeleteHostRequest.newBuilder()
+                            // 'usher host leave' has asked already.
+                            .setConfirm(true)
                             .setName("hosts/" + config.host().id())
                             .build());
             return true;

@@ -14,6 +14,7 @@ import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReplicatedBroker;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -53,16 +54,21 @@ public final class Calls {
     }
 
     /**
-     * Answers a call that changes something, or runs it as a dry run if the request asks for that.
+     * Answers a call that changes something, or runs it as a dry run if the request asks for that. See
+     * {@link ReviewingBroker} for its consequences.
      *
      * @param request has a field validate_only
      */
     public <R> void answer(Message request, StreamObserver<R> observer, Function<Call, CompletionStage<R>> work) {
-        answer(observer, call -> work.apply(isValidateOnly(request) ? call.asDryRun() : call));
-    }
-
-    private static boolean isValidateOnly(Message request) {
-        return (boolean) request.getField(request.getDescriptorForType().findFieldByName("validate_only"));
+        // A batch is reviewed as a whole, and not change by change.
+        Optional<ReviewingBroker> review =
+                unguarded instanceof DraftBroker ? Optional.empty() : ReviewingBroker.of(broker, request);
+        if (review.isEmpty()) {
+            answer(observer, work);
+            return;
+        }
+        Call reviewed = new Call(review.get(), headers, Deadline.after(remaining()));
+        answer(reviewed, observer, call -> work.apply(call).thenApply(review.get()::addTo));
     }
 
     /** Creates a call on the thread on which gRPC delivered it, and answers when the work is done. */

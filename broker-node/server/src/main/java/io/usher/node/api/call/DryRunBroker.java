@@ -16,6 +16,7 @@ import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
 import io.usher.node.replication.Submission;
 import io.usher.node.wire.CallFailures;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -51,21 +52,30 @@ record DryRunBroker(ReplicatedBroker site) implements ReplicatedBroker {
         return site.names();
     }
 
-    /** Without a primary, the error for reads advises a stale read, which is no use for a dry run. */
-    private static CompletionException translate(Throwable failure) {
+    @Override
+    public Optional<LogTime> currentLogTime() {
+        return site.currentLogTime();
+    }
+
+    /** Without a primary, the error for reads advises a stale read, which is no use for a change. */
+    static CompletionException translate(Throwable failure) {
         return new CompletionException(
                 failure instanceof ReplicationException refused && refused.meaning() == Meaning.NO_PRIMARY
-                        ? new ReplicationException(Meaning.NO_PRIMARY, "only the primary can evaluate a dry run")
+                        ? new ReplicationException(Meaning.NO_PRIMARY, "only the primary can evaluate a change")
                         : failure);
     }
 
     private Reply decide(BrokerView view, Submission submission) {
-        CommandContext supposed = new CommandContext(
+        return DryRun.of(view, supposed(site, view, submission), submission.command());
+    }
+
+    /** Returns the context that a command would have if it were the next one. */
+    static CommandContext supposed(ReplicatedBroker site, BrokerView view, Submission submission) {
+        return new CommandContext(
                 view.applied().untaken(),
                 site.currentLogTime().orElseGet(() -> new LogTime(System.currentTimeMillis())),
                 submission.request(),
                 submission.origin());
-        return DryRun.of(view, supposed, submission.command());
     }
 
     @Override

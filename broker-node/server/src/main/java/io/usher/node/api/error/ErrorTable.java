@@ -99,6 +99,10 @@ final class ErrorTable {
                 Code.FAILED_PRECONDITION,
                 "{identity} is the last administrator in the role table; make another identity administrator first");
         row("LOCKOUT", Code.FAILED_PRECONDITION, "{consequence}; add a replacement first, or allow the lockout");
+        row(
+                "CONFIRMATION_REQUIRED",
+                Code.FAILED_PRECONDITION,
+                "this change {consequences}; set confirm in the request, or give --yes to a current 'usher' command");
         row("CHANGE_NOT_FOUND", Code.NOT_FOUND, "change {position} is not in the audit log; list the audit log");
         row(
                 "NOT_REVERTIBLE",

@@ -23,6 +23,9 @@ final class PowerErrors {
                 conflict("host {host} is created from the template of its pool; {advice}"),
                 "MACHINE_IN_USE",
                 conflict("machine {machine} belongs to host {host}; remove it from that host first"),
+                "MACHINE_IS_TEMPLATE",
+                conflict("machine {machine} is a template of pool {pool}, and starting it would corrupt its clones;"
+                        + " give the host a copy of it"),
                 "MACHINE_FAILED",
                 conflict("the machine of host {host} did not start: {reason}; fix the cause and try again"),
                 "STALE_POWER_ORDER",

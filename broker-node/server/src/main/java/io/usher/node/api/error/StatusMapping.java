@@ -3,6 +3,7 @@ package io.usher.node.api.error;
 import com.google.protobuf.Any;
 import com.google.rpc.BadRequest;
 import com.google.rpc.ErrorInfo;
+import com.google.rpc.PreconditionFailure;
 import com.google.rpc.RetryInfo;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -54,6 +55,8 @@ public final class StatusMapping {
     private static final int MAX_MESSAGE = 1_000;
     /** Maximum number of changes whose errors are reported together. */
     private static final int MAX_CHANGES = 12;
+
+    private static final int MAX_CONSEQUENCES = 8;
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z_]+)}");
     private static final Logger LOG = LoggerFactory.getLogger(StatusMapping.class);
@@ -107,6 +110,10 @@ public final class StatusMapping {
                     List.of(new Detail("detail", String.valueOf(cause.getMessage()))),
                     List.of());
         }
+        return cause instanceof UnconfirmedException unconfirmed ? status(unconfirmed) : ofGrpcOrFault(cause);
+    }
+
+    private static StatusRuntimeException ofGrpcOrFault(Throwable cause) {
         if (cause instanceof StatusRuntimeException status) {
             return status;
         }
@@ -257,8 +264,23 @@ public final class StatusMapping {
         return status(ErrorReason.ERROR_REASON_FAULT, List.of(new Detail("incident", incident)), List.of());
     }
 
+    private static StatusRuntimeException status(UnconfirmedException unconfirmed) {
+        PreconditionFailure.Builder list = PreconditionFailure.newBuilder();
+        unconfirmed.consequences().stream()
+                .limit(MAX_CONSEQUENCES)
+                .forEach(consequence -> list.addViolationsBuilder()
+                        .setType(consequence.getKind().name())
+                        .setSubject(consequence.getSubjects(0))
+                        .setDescription(shortened(consequence.getDescription(), MAX_TEXT)));
+        return status(
+                ErrorReason.ERROR_REASON_CONFIRMATION_REQUIRED,
+                List.of(new Detail("consequences", String.valueOf(unconfirmed.getMessage()))),
+                List.of(),
+                Any.pack(list.build()));
+    }
+
     private static StatusRuntimeException status(
-            ErrorReason reason, List<Detail> details, List<FieldViolation> violations) {
+            ErrorReason reason, List<Detail> details, List<FieldViolation> violations, Any... further) {
         ErrorTable.Row row = ErrorTable.row(reason);
         Map<String, String> metadata = metadata(details);
         com.google.rpc.Status.Builder status = com.google.rpc.Status.newBuilder()
@@ -272,6 +294,7 @@ public final class StatusMapping {
         if (!violations.isEmpty()) {
             status.addDetails(Any.pack(badRequest(violations)));
         }
+        status.addAllDetails(List.of(further));
         row.retryAfter().ifPresent(delay -> status.addDetails(Any.pack(retryInfo(delay))));
         return StatusProto.toStatusRuntimeException(status.build());
     }

@@ -4,7 +4,7 @@ import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.DeleteSignIn;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
-import io.usher.node.api.siteconfig.ConfiguredMethods;
+import io.usher.node.configstore.ConfiguredMethods;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.CreateSignInRequest;
 import java.util.concurrent.CompletableFuture;

@@ -3,6 +3,7 @@ package io.usher.node.api.siteconfig;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.core.state.BrokerView;
+import io.usher.node.configstore.ConfiguredMethods;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

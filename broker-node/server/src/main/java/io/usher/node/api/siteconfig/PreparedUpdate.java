@@ -7,6 +7,7 @@ import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.node.api.error.ApiException;
+import io.usher.node.configstore.ConfiguredMethods;
 import io.usher.node.configstore.Keyring;
 import io.usher.node.factor.SiteKey;
 import io.usher.node.siteconfig.ConfigCatalog;

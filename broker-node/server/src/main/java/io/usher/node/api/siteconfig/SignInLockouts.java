@@ -9,6 +9,7 @@ import io.usher.core.model.security.SignInMethod;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.ApiException;
+import io.usher.node.configstore.ConfiguredMethods;
 import io.usher.proto.v1.ErrorReason;
 import java.util.List;
 import java.util.Optional;

@@ -96,17 +96,13 @@ export function accessWarnings({ filterRules }) {
 }
 
 /**
- * Says whom a filter lets in, where that may be a surprise.
- * @param {Filter} before
- * @param {Filter} after
+ * Points out rules that have no effect.
+ * @param {Filter} filter
  */
-export function accessConsequences(before, after) {
-  const isOpen = (/** @type {Filter} */ { filterRules, defaultEffect }) =>
-    defaultEffect !== DENY && filterRules.every(({ effect }) => effect !== DENY);
+export function idleRules({ filterRules, defaultEffect }) {
   return [
-    isOpen(after) && (after.filterRules.length > 0
-      ? "These rules keep no one out. To allow only those who match, set “If no rule matches” to Deny."
-      : !isOpen(before) && "This removes its access restrictions.")
+    filterRules.length > 0 && defaultEffect !== DENY && filterRules.every(({ effect }) => effect !== DENY)
+      && "These rules keep no one out. To allow only those who match, set “If no rule matches” to Deny."
   ];
 }
 

@@ -47,7 +47,7 @@ export function undo(entry) {
   const change = {
     title: `Undo the change made at ${clock(entry.auditTime)}`, verb: "Undo", method: "AuditService/RevertChange", isGrave: true,
     done: "Change undone.",
-    about: `${described(entry)}. Restores the previous settings, removes created objects `
+    about: `${described(entry)}. Restores the settings that it changed, removes created objects `
       + "and restores deleted ones.",
     request: () => ({ position: entry.position }),
     command: () => ["audit", "revert", entry.position, "--yes"]

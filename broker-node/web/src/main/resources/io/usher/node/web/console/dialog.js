@@ -8,6 +8,7 @@ import { chosen } from "./address.js";
 import { Failure, call } from "./api.js";
 import { may } from "./caller.js";
 import { checked, explanation, isFinal } from "./change.js";
+import { offerToSend, verdictOn } from "./consequences.js";
 import { controls, lack, valuesOf } from "./controls.js";
 import { guardEdits } from "./discard.js";
 import { actions, element, remark, renew, state } from "./dom.js";
@@ -79,6 +80,7 @@ class ChangeDialog {
     this.dialog = document.getElementById("change");
     this.verdict = element("div", { class: "verdict", id: "change-verdict", role: "status" });
     this.command = element("div");
+    this.consent = element("div", { class: "consent" });
     this.inputs = element("fieldset", null, controls(this.fields));
     this.cancel = element("button", { type: "button", onclick: () => this.dialog.close() }, "Cancel");
     this.confirm = element("button",
@@ -86,7 +88,7 @@ class ChangeDialog {
     this.form = element("form",
       { novalidate: true, oninput: () => this.#edited(TYPING), onsubmit: (event) => this.#submitted(event) },
       this.#heading(), change.about && remark(change.about), this.inputs, this.command,
-      element("div", { class: "foot" }, this.verdict, actions(this.cancel, this.confirm)));
+      element("div", { class: "foot" }, this.verdict, this.consent, actions(this.cancel, this.confirm)));
   }
 
   open() {
@@ -111,6 +113,7 @@ class ChangeDialog {
     clearTimeout(this.#timer);
     const edition = ++this.#edition;
     this.confirm.disabled = true;
+    renew(this.consent);
     renew(this.confirm, this.change.verb);
     const values = valuesOf(this.form, this.fields);
     const lacking = lack(this.form, this.fields);
@@ -131,10 +134,8 @@ class ChangeDialog {
     renew(this.command, remark("Equivalent command"), copyable(line));
     const answer = hasNoDryRun ? null : await call(method, { ...request, validateOnly: true });
     if (edition === this.#edition) {
-      const headline = hasNoDryRun ? "This change has no dry run." : "Dry run passed. Nothing has changed yet.";
-      this.#tell(hasNoDryRun ? "notice" : "good", headline, verdict?.(answer));
-      this.#request = request;
-      this.confirm.disabled = false;
+      this.#tell(...verdictOn(answer, verdict?.(answer)));
+      this.#request = offerToSend(request, answer, this);
       const warnings = await this.change.warnings?.(values, answer) ?? [];
       if (edition === this.#edition) {
         this.verdict.append(...warnings.filter(Boolean).map((warning) => element("p", null, state("warning", warning))));
@@ -158,6 +159,8 @@ class ChangeDialog {
       announce(`${this.change.title}: ${answer instanceof Error ? answer.message : "done"}.`);
     } else if (!(answer instanceof Error)) {
       await this.#finish(answer, values);
+    } else if (answer.reason === "CONFIRMATION_REQUIRED") {
+      this.#edited(0);
     } else if (UNCERTAIN.includes(answer.code)) {
       this.#tell("warning", "The change may or may not have been applied.",
         [sentence(answer.message), "It is safe to try again: the change will not be applied twice."]);

@@ -1,5 +1,5 @@
 // Changes of the folders in which resources are published. See dialog.js and form.js.
-import { AVAILABILITY, EVERYONE, access, accessConsequences, accessWarnings, attachAccess } from "./access-form.js";
+import { AVAILABILITY, EVERYONE, access, accessWarnings, attachAccess, idleRules } from "./access-form.js";
 import { declared } from "./declared.js";
 import { idField } from "./fields.js";
 import { jsonOf, optionsOf, partOf, update } from "./form.js";
@@ -13,6 +13,7 @@ const NEW = { ...EVERYONE, name: "", displayName: "", parent: "" };
 const COMMON = {
   about: "A folder groups tiles in the portal. Its state and access rules apply to everything in it.",
   attach: attachAccess,
+  verdict: (/** @type {{ folder: Folder }} */ answer) => idleRules(answer.folder),
   warnings: (/** @type {Values} */ values, /** @type {{ folder: Folder }} */ answer) => accessWarnings(answer.folder)
 };
 
@@ -23,8 +24,7 @@ export function newFolder(folders) {
     title: "New folder", verb: "Create", method: "FolderService/CreateFolder", done: "Folder created.", ...COMMON,
     fields: [idField("finance"), ...fields],
     request: async (/** @type {Values} */ values) => ({ folderId: values.id, folder: await jsonOf(edits(values)) }),
-    command: (/** @type {Values} */ values) => ["folder", "create", values.id, ...optionsOf(edits(values))],
-    verdict: (/** @type {{ folder: Folder }} */ answer) => accessConsequences(NEW, answer.folder)
+    command: (/** @type {Values} */ values) => ["folder", "create", values.id, ...optionsOf(edits(values))]
   };
 }
 
@@ -35,8 +35,7 @@ export function newFolder(folders) {
 export function editFolder(folder, folders) {
   return {
     title: `Edit folder ${id(folder.name)}`, method: "FolderService/UpdateFolder", ...COMMON,
-    ...update("folder", folder, ["folder", "update", id(folder.name)], [...AVAILABILITY, ...settings(folder, folders)]),
-    verdict: (/** @type {{ folder: Folder }} */ answer) => accessConsequences(folder, answer.folder)
+    ...update("folder", folder, ["folder", "update", id(folder.name)], [...AVAILABILITY, ...settings(folder, folders)])
   };
 }
 

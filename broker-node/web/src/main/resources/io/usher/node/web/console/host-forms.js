@@ -6,7 +6,7 @@ import { update } from "./form.js";
 import { TEXT, namesOf } from "./kinds.js";
 import { isDedicated } from "./pool-form.js";
 import { option } from "./shell.js";
-import { id, isolated } from "./words.js";
+import { id } from "./words.js";
 
 /** @typedef {import("./controls.js").Values} Values */
 /** @typedef {{ name: string, pool: string, agentlessAddress: string }} Host */
@@ -92,7 +92,7 @@ export function moveHost({ name, pool: before, agentlessAddress }, pools) {
     : "Stop its agent first. Afterwards, set host.pool in its agent.yaml to the new pool, and start the agent.";
   return {
     title: `Move host ${id(name)}`, verb: "Move", method: "HostService/MoveHost", done: "Host moved.", isGrave: true,
-    about: `Its sessions end and it loses its owner, but it keeps its settings. ${steps}`,
+    about: `It keeps its settings. ${steps}`,
     fields: [{ name: "pool", label: "Pool", kind: "choice", choices: namesOf(pools, [before]), value: before }],
     request: (/** @type {Values} */ { pool }) => {
       if (pool === before) {
@@ -128,11 +128,10 @@ export function assignOwner(pools, host = "") {
 }
 
 /** @param {Binding} binding */
-export function releaseHost({ name, user, device }) {
+export function releaseHost({ name }) {
   return {
     title: `Release host ${id(name)}`, verb: "Release", method: "BindingService/DeleteBinding", isGrave: true,
-    about: `${isolated(user || device)} loses this host, and the next user may get it. Files on it are not erased, `
-      + "and a running session continues.",
+    about: "Files on it are not erased, and a running session continues.",
     done: "Released.",
     request: () => ({ name }),
     command: () => ["binding", "delete", id(name), "--yes"]

@@ -20,7 +20,6 @@ import { count, id, many } from "./words.js";
  */
 /** @typedef {Settings & { name: string, etag: string, dedicated: string, openHostCount: number }} Pool */
 /** @typedef {{ maxSessionsPerHost: number, disconnectedTimeout: number, lingerTimeout: number }} Defaults */
-/** @typedef {{ disconnectedTimeout?: number | null, lingerTimeout?: number | null }} Timeouts */
 
 /**
  * @param {Pool} pool
@@ -57,7 +56,7 @@ function settings(defaults) {
     maxSessionsPerHost: { placeholder: `${count(defaults.maxSessionsPerHost)} (site)` },
     minOpenHosts: { hint: "Draining leaves this many open." },
     dedicated: {},
-    bindingUnused: { when: isDedicated, hint: "Such as 90d. The next user may then get it, with the files on it." },
+    bindingUnused: { when: isDedicated, hint: "Such as 90d. The host then has no owner." },
     idleTimeout: { hint: "Warns a user who gives no input, and disconnects them after this time, such as 30m." },
     disconnectedTimeout: {
       placeholder: `${timeoutText(defaults.disconnectedTimeout)} (site)`,
@@ -73,25 +72,6 @@ function settings(defaults) {
 }
 
 /**
- * Warns of timeouts that become shorter.
- * @param {Timeouts} before
- * @param {Timeouts} after
- * @param {Timeouts} inherited
- */
-export function timeoutConsequences(before, after, inherited) {
-  const shortened = (/** @type {keyof Timeouts} */ field) => {
-    const [old, next] = [before, after].map((own) => (own[field] ?? inherited[field]) || Infinity);
-    return next < old && timeoutText(next);
-  };
-  const [disconnected, linger] = [shortened("disconnectedTimeout"), shortened("lingerTimeout")];
-  return [
-    disconnected && `Sessions that are disconnected for ${disconnected} will be logged off, existing ones too. `
-      + "Unsaved work in them is lost.",
-    linger && `Application sessions that are unused for ${linger} will be logged off, existing ones too.`
-  ];
-}
-
-/**
  * @param {Pool} before
  * @param {Settings} after
  * @param {Defaults} defaults
@@ -101,7 +81,6 @@ function consequences(before, after, defaults) {
   return [
     after.idleTimeout !== null && before.idleTimeout === null
       && "A browser that is still signed in can reconnect with a click, so also set an idle timeout for sign-ins.",
-    ...timeoutConsequences(before, after, defaults),
     after.method !== before.method && "The method applies to new sessions. Existing ones stay on their hosts.",
     seats(after) < seats(before) && "A host with more sessions than seats keeps them, and gets no new ones.",
     after.minOpenHosts > before.minOpenHosts && after.minOpenHosts >= before.openHostCount

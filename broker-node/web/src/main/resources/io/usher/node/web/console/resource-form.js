@@ -1,5 +1,5 @@
 // Changes of published desktops and applications. See dialog.js and form.js.
-import { AVAILABILITY, EVERYONE, access, accessConsequences, accessWarnings, attachAccess } from "./access-form.js";
+import { AVAILABILITY, EVERYONE, access, accessWarnings, attachAccess, idleRules } from "./access-form.js";
 import { controlIn, valuesOf } from "./controls.js";
 import { declared, others } from "./declared.js";
 import { idField } from "./fields.js";
@@ -180,7 +180,7 @@ function iconPart(before) {
  */
 function consequences(before, after) {
   return [
-    ...accessConsequences(before, after),
+    ...idleRules(after),
     before.blockedTransfers.length === 0 && after.blockedTransfers.length > 0
       && "It will open only in a browser tab, because the portal enforces the blocks."
   ];

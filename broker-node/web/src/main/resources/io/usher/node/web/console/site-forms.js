@@ -2,7 +2,6 @@
 import { declared, others } from "./declared.js";
 import { Objection } from "./dialog.js";
 import { TEXT } from "./kinds.js";
-import { timeoutConsequences } from "./pool-form.js";
 import { option } from "./shell.js";
 import { updateSiteObject } from "./site-object.js";
 
@@ -59,8 +58,7 @@ export function editSite(site) {
   return {
     title: "Edit general settings", method: "SiteService/UpdateSite",
     about: "Pools and hosts can have their own seats and timeouts.",
-    ...updateSiteObject("site", site, [...GENERAL, ...others("Site", GENERAL)]),
-    verdict: (/** @type {Values} */ answer) => timeoutConsequences(site, answer.site, {})
+    ...updateSiteObject("site", site, [...GENERAL, ...others("Site", GENERAL)])
   };
 }
 
@@ -87,11 +85,7 @@ export function editSecurity(before) {
       [...SECURITY, ...others("SecuritySettings", [...SECURITY, ...SECOND_FACTOR])]),
     warnings: (/** @type {Values} */ after) => [
       before.hostAccountRoles && !after.hostAccountRoles && "Users who sign in with a host account lose their "
-        + "roles. If you are one of them, you will need a link from 'usher console' to get back in.",
-      !before.hostAccountRoles && after.hostAccountRoles
-        && "Root on any host will be able to create an account that has a role.",
-      Number(after.accessRecordRetentionDays) < before.accessRecordRetentionDays
-        && "Older events will be deleted from the access record."
+        + "roles. If you are one of them, you will need a link from 'usher console' to get back in."
     ]
   };
 }

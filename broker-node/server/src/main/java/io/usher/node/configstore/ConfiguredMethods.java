@@ -1,4 +1,4 @@
-package io.usher.node.api.siteconfig;
+package io.usher.node.configstore;
 
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.security.SignInMethod;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 public record ConfiguredMethods(SiteConfig config) {
 
     /** Returns the methods that are turned on. */
-    Set<SignInMethod> enabled() {
+    public Set<SignInMethod> enabled() {
         Set<SignInMethod> methods = EnumSet.noneOf(SignInMethod.class);
         if (!values(DirectorySection.SERVERS).isEmpty()) {
             methods.add(SignInMethod.DIRECTORY);
@@ -34,7 +34,7 @@ public record ConfiguredMethods(SiteConfig config) {
     }
 
     /** Returns the methods that another configuration removes or replaces, in order. */
-    List<SignInMethod> endedBy(SiteConfig next) {
+    public List<SignInMethod> endedBy(SiteConfig next) {
         ConfiguredMethods after = new ConfiguredMethods(next);
         return enabled().stream()
                 .filter(method -> !after.has(method, provider(), values(DirectorySection.SERVERS)))
@@ -80,7 +80,7 @@ public record ConfiguredMethods(SiteConfig config) {
         };
     }
 
-    static String names(Collection<SignInMethod> methods) {
+    public static String names(Collection<SignInMethod> methods) {
         return methods.stream().sorted().map(ConfiguredMethods::name).collect(Collectors.joining(" or "));
     }
 }
