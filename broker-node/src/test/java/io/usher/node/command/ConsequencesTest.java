@@ -1,5 +1,6 @@
 package io.usher.node.command;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import io.usher.node.cli.Terminal;
 import io.usher.core.command.MarkHostLost;

@@ -1,5 +1,6 @@
 package io.usher.node.api.consequence;
 
+import io.usher.node.siteconfig.ConfigKey;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.SecuritySettings;
@@ -98,17 +99,22 @@ record ProtectionEffects(Transition change, Findings found) {
     }
 
     private void backups(SiteConfig was, SiteConfig is) {
+        if (!value(was, BackupSection.ENABLED)) {
+            return;
+        }
+        weakens(!value(is, BackupSection.ENABLED), BackupSection.ENABLED.name(), "turns backups off");
         String passphrase = BackupSection.PASSPHRASE.name();
-        weakens(was.find(passphrase).isPresent() && is.find(passphrase).isEmpty(), passphrase, "turns backups off");
-        if (was.find(passphrase).isPresent() && backupsToKeep(is) < backupsToKeep(was)) {
-            String text = "keeps " + backupsToKeep(is) + " backups instead of " + backupsToKeep(was);
+        weakens(was.find(passphrase).isPresent() && is.find(passphrase).isEmpty(), passphrase, "leaves the site's keys out of backups");
+        long kept = value(is, BackupSection.KEEP);
+        if (kept < value(was, BackupSection.KEEP)) {
+            String text = "keeps " + kept + " backups instead of " + value(was, BackupSection.KEEP);
             found.add(Effect.grave(Kind.KIND_RECORDS_DELETED, text), BackupSection.KEEP.name(), "");
         }
     }
 
-    private static long backupsToKeep(SiteConfig config) {
-        List<String> given = config.values(BackupSection.KEEP.name());
-        return BackupSection.KEEP.parse(given.isEmpty() ? BackupSection.KEEP.defaultTexts() : given);
+    private static <T> T value(SiteConfig config, ConfigKey<T> key) {
+        List<String> given = config.values(key.name());
+        return key.parse(given.isEmpty() ? key.defaultTexts() : given);
     }
 
     private void weakens(boolean isSo, String setting, String text) {
