@@ -37,6 +37,15 @@ export async function confirm(page, verb) {
   await dialog(page).waitFor({ state: "hidden" });
 }
 
+// For a change whose consequences need a confirmation.
+export async function accept(page, verb) {
+  const box = dialog(page).getByLabel("I accept these consequences");
+  await box.waitFor();
+  assert.ok(await dialog(page).getByRole("button", { name: verb, exact: true }).isDisabled());
+  await box.check();
+  await confirm(page, verb);
+}
+
 // Takes a picture in each of three widths, leaves the window wide, and runs axe-core.
 export async function fitsEverywhere(page, name) {
   for (const [width, colorScheme] of [[360, "light"], [768, "dark"], [1280, "light"]]) {

@@ -9,7 +9,7 @@ import { chartsShowSitePoolAndHost, grantsAndChangesHaveNames, highLoadStandsOut
 import {
   aMenuWorksByKeyboardAndOutlastsARefresh, aPhoneCollapsesTheSidebar, thePreviousPageCannotBeClickedWhileTheNextLoads
 } from "./console-frame-steps.mjs";
-import { act, confirm, dialog, fitsEverywhere, row, visit } from "./console-steps.mjs";
+import { accept, act, confirm, dialog, fitsEverywhere, row, visit } from "./console-steps.mjs";
 import { Site } from "./site.mjs";
 
 const HOSTILE = "<img src=x onerror=alert(1)>'\"$(id) שלום";
@@ -94,7 +94,9 @@ async function theHelpDeskSeesWhyAUserHasNoDesktop(page) {
   await row(page, "Created pool office").waitFor();
   assert.equal(await row(page, "became the primary").count(), 0, "the site's own entries are hidden");
   await button(row(page, /^Changed resource desktop/), "Undo").click();
-  await confirm(page, "Undo");
+  await dialog(page).getByText("This change opens to everyone: desktop.").waitFor();
+  await fitsEverywhere(page, "confirmation");
+  await accept(page, "Undo");
   await row(page, /^Changed resource desktop/).getByText("undone").waitFor();
   await page.getByLabel("Show").selectOption("Also the site's own");
   await row(page, "became the primary").first().waitFor();

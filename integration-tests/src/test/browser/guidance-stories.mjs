@@ -96,7 +96,7 @@ async function aWarningLinksToTheFieldThatEndsIt(page, site) {
   await fitsEverywhere(page, "linked-warning");
   await warning.click();
   await page.getByRole("button", { name: "Edit security settings" }).waitFor();
-  await site.call("SiteService/UpdateSecuritySettings", { securitySettings: {}, updateMask });
+  await site.call("SiteService/UpdateSecuritySettings", { securitySettings: {}, updateMask, confirm: true });
 }
 
 export const GUIDANCE = [

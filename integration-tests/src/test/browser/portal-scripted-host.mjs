@@ -142,7 +142,7 @@ async function printing(page) {
     await page.locator(".message", { hasText: "Printing failed" }).getByRole("button").click();
   });
   await step("the host gets no printer if downloads are blocked", async () => {
-    await usherText("resource", "update", "windows", "--block-transfer=files-from-host");
+    await usherText("resource", "update", "windows", "--block-transfer=files-from-host", "--yes");
     const connection = await logOn(page);
     assert.equal(await new Spooler(connection).install(), undefined);
     connection.end(packets.errorInfo(1));

@@ -25,7 +25,7 @@ async function aPoolIsEditedWithoutOverwritingAColleague(page) {
   await dialog(page).getByText("“soon” is not a timeout").waitFor();
   await page.getByLabel("Disconnected timeout").fill("8h");
   await page.getByLabel("Linger timeout").fill("");
-  await dialog(page).getByText("disconnected for 8h will be logged off").waitFor();
+  await dialog(page).getByText("Dry run passed").waitFor();
   await confirm(page, "Save");
   const { pool } = await site.call("PoolService/GetPool", { name });
   assert.deepEqual([pool.disconnectedTimeout, pool.lingerTimeout, pool.hostWeight], ["28800s", undefined, 200]);

@@ -1,22 +1,24 @@
 package io.usher.node.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.core.command.MarkHostLost;
+import io.usher.core.model.host.HostId;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.security.SecuritySettings;
+import io.usher.node.cli.ExitCode;
+import io.usher.node.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
-import io.usher.node.cli.Terminal;
-import io.usher.core.command.MarkHostLost;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
-import io.usher.core.model.host.HostId;
-import java.util.ArrayList;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import io.usher.core.model.security.SecuritySettings;
-import java.util.Optional;
-import io.usher.node.cli.ExitCode;
-import java.util.Map;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Changes say what they do, and those that destroy data or weaken a protection are made only when confirmed. */
 class ConsequencesTest {
@@ -38,24 +40,28 @@ class ConsequencesTest {
         done("folder create secret --default-rule deny --rule hr:allow;group=hr");
         done("folder update writing --parent secret");
         done("resource update desktop --folder secret");
+        done("resource update writer --folder writing");
 
-        assertConfirmed("resource update desktop --folder=", "opens to everyone: desktop");
-        assertConfirmed("folder update writing --parent=", "opens to everyone: writer");
+        assertConfirmed("resource update desktop --no-folder", "opens to everyone: desktop");
+        assertConfirmed("folder update writing --no-parent", "opens to everyone: writer");
     }
 
     @Test
     void aResourceThatAFolderStillRestrictsIsNotSaidToOpen() {
         done("folder update writing --default-rule deny --rule hr:allow;group=hr");
-        done("resource update writer --default-rule deny --rule pay:allow;group=pay");
+        done("resource update writer --folder writing --default-rule deny --rule pay:allow;group=pay");
 
-        assertThat(done("resource update writer --rule pay:allow;group=audit --dry-run").err())
+        assertThat(done("resource update writer --rule pay:allow;group=audit --dry-run")
+                        .err())
                 .contains("note: this change adds access to: writer (group audit)")
                 .contains("note: this change removes access to: writer (group pay)");
-        assertThat(done("resource update writer --no-rules --default-rule allow --dry-run").err())
+        assertThat(done("resource update writer --no-rules --default-rule allow --dry-run")
+                        .err())
                 .contains("note: this change lifts some access rules, but not all, from: writer")
                 .doesNotContain("everyone");
         assertConfirmed(
-                "resource update writer --folder=", "no longer applies the access rules of a folder to: writer (folder writing)");
+                "resource update writer --no-folder",
+                "no longer applies the access rules of a folder to: writer (folder writing)");
     }
 
     @Test
@@ -76,7 +82,8 @@ class ConsequencesTest {
         assertThat(questions).hasSize(1);
         assertThat(broker.view().host(d1)).isEmpty();
         assertThat(done("pool delete desks --yes").err())
-                .contains("warning: this change deletes these bindings, which an undo does not restore: d1 (user anna)");
+                .contains(
+                        "warning: this change deletes these bindings, which an undo does not restore: d1 (user anna)");
     }
 
     @Test
@@ -91,7 +98,7 @@ class ConsequencesTest {
         String switchedOff = revision();
         assertThat(done("audit revert " + switchedOff + " --dry-run").err()).contains(erases);
         assertConfirmed("site copy-settings --from-file " + export, erases);
-        done("host update d1 --machine=");
+        done("host update d1 --no-machine");
         assertConfirmed("host update d1 --machine kvm:other", erases);
     }
 
@@ -125,7 +132,8 @@ class ConsequencesTest {
     void aShorterTimeoutAsksOnlyIfItLogsSomebodyOffAtOnce() {
         broker.sleep(Duration.ofMinutes(10));
 
-        assertThat(done("pool update office --disconnected-timeout 1h --dry-run").err())
+        assertThat(done("pool update office --disconnected-timeout 1h --dry-run")
+                        .err())
                 .contains("note: this change logs disconnected or unused sessions off sooner")
                 .doesNotContain("warning");
         assertConfirmed("site config set site.disconnected-timeout=5m", "with their unsaved work: bob on h2");
@@ -135,10 +143,19 @@ class ConsequencesTest {
     void fewerMachinesAndAnOlderTemplateNeedAConfirmation() {
         done("pool create kiosk --template kvm:one --max-machines 2 --min-running-hosts 2 --disposable-homes true");
         bootClones();
-        assertConfirmed("pool update kiosk --max-machines 1", "deletes machines with their files, as soon as they are empty: 1 in pool kiosk");
+        assertConfirmed(
+                "pool update kiosk --max-machines 1",
+                "deletes machines with their files, as soon as they are empty: 1 in pool kiosk");
         done("resource create old --pool kiosk --kind application --command-line old");
         done("pool update kiosk --template kvm:two --max-machines 3");
         bootClones();
+        assertThat(broker.view()
+                        .pool(new PoolId("kiosk"))
+                        .orElseThrow()
+                        .rollout()
+                        .previous())
+                .as(done("host list -o wide").out())
+                .isPresent();
         done("resource create gimp --pool kiosk --kind application --command-line gimp");
 
         assertConfirmed("pool rollback kiosk", "may lack applications published or changed since: gimp\n");
@@ -148,13 +165,16 @@ class ConsequencesTest {
     void aTemplateCannotBecomeTheMachineOfAHost() {
         done("pool create kiosk --template kvm:one --max-machines 2");
 
-        assertThat(run(new Run.NoTerminal(), "host update h1 --machine kvm:one --yes").err()).contains("[MACHINE_IS_TEMPLATE]");
+        assertThat(run(new Run.NoTerminal(), "host update h1 --machine kvm:one --yes")
+                        .err())
+                .contains("[MACHINE_IS_TEMPLATE]");
         assertThat(broker.view().host(new HostId("h1")).orElseThrow().machine()).isEmpty();
     }
 
     @Test
     void aDryRunNamesTheSessionsThatEnd() {
-        assertThat(done("host reboot h2 --dry-run").err()).contains("note: this change ends the sessions of: bob on h2");
+        assertThat(done("host reboot h2 --dry-run").err())
+                .contains("note: this change ends the sessions of: bob on h2");
     }
 
     private void bootClones() {
@@ -184,7 +204,8 @@ class ConsequencesTest {
     }
 
     private String write(String text) throws IOException {
-        return Files.writeString(Files.createTempFile(folder, "settings", ".json"), text).toString();
+        return Files.writeString(Files.createTempFile(folder, "settings", ".json"), text)
+                .toString();
     }
 
     private Run done(String arguments) {

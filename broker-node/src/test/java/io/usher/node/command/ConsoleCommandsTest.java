@@ -127,6 +127,9 @@ class ConsoleCommandsTest {
                         ((PrototypeMarshaller<Message>) method.getRequestMarshaller()).getMessagePrototype())
                 .newBuilderForType();
         JsonFormat.parser().merge(request.toString(), message);
+        // As the dialog does once its box is ticked.
+        Optional.ofNullable(message.getDescriptorForType().findFieldByName("confirm"))
+                .ifPresent(confirm -> message.setField(confirm, true));
         ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, message.build());
     }
 
@@ -163,7 +166,10 @@ class ConsoleCommandsTest {
 
         @Override
         public boolean confirms(String question) {
-            throw new AssertionError("expected a command that needs no confirmation, found: " + question);
+            assertThat(question)
+                    .as("only the broker's consequences need an answer")
+                    .isEqualTo("Make this change?");
+            return true;
         }
 
         @Override

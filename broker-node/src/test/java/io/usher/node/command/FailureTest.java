@@ -192,12 +192,13 @@ class FailureTest {
 
     @Test
     void doesNothingWhenThePersonAtTheTerminalSaysNo() {
+        broker.answer("EndSession", io.usher.proto.v1.EndSessionResponse.getDefaultInstance());
         Run run =
                 Run.with(java.util.Map.of("USHER_SERVER", broker.address()), new Person(false), "session", "end", "41");
 
         assertThat(run.code()).isEqualTo(ExitCode.FAILED);
         assertThat(run.err()).startsWith("error: nothing was changed; ");
-        assertThat(broker.asked()).isEmpty();
+        assertThat(broker.asked()).singleElement().asString().contains("validate_only: true");
     }
 
     @Test

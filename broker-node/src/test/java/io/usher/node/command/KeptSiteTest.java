@@ -131,6 +131,12 @@ class KeptSiteTest {
                 assertThat(copy.out()).contains("config/sign-in", "config/windows-exporter");
                 written.getAsJsonObject().getAsJsonArray("config").asList().removeIf(KeptSiteTest::needsSecret);
             }
+            if (copy.out().contains("securitySettings/access_record_retention_days")) {
+                // A copy does not shorten it.
+                written.getAsJsonObject()
+                        .getAsJsonObject("securitySettings")
+                        .addProperty("accessRecordRetentionDays", 400);
+            }
             JsonElement copied =
                     JsonParser.parseString(run(broker, "site export-settings").out());
             assertThat(new JsonDifferences().compare("", written, copied).found())

@@ -124,7 +124,7 @@ final class DesktopSite {
     /** Gives the desktop a name for its tile, and makes a host account an administrator. */
     void furnishPortal(LabUser administrator) {
         usher.run("resource", "update", RESOURCE, "--display-name=Office desktop");
-        usher.run("site", "config", "set", "security.host-account-roles=true");
+        usher.run("site", "config", "set", "security.host-account-roles=true", "--yes");
         usher.run("role", "grant", "admin", "user:" + administrator.name());
     }
 

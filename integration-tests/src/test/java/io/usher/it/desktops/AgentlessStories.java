@@ -168,10 +168,11 @@ class AgentlessStories {
     @Test
     void userNameIsNoSecondFactor() {
         drain(shadow);
-        site.change("security update --second-factor=required", "security update --second-factor=off");
+        site.change("security update --second-factor=required", "security update --second-factor=off --yes");
         lab.connect(ALICE, gatewayMachine.gateway(), 0).awaitEnd(LIMIT);
         assertThat(gatewayMachine.log("gateway.out")).content().contains("reason=second_factor_required user='alice'");
-        site.change("security update --second-factor-exempt=10.99.0.0/24", "security update --second-factor-exempt=");
+        site.change(
+                "security update --second-factor-exempt=10.99.0.0/24 --yes", "security update --second-factor-exempt=");
         visit(ALICE, XRDP_COLOUR);
     }
 

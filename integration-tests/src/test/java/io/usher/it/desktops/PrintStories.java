@@ -25,7 +25,7 @@ class PrintStories {
     @Test
     void anUploadedFileIsEditedAndPrintedUntilDownloadsAreBlocked() throws IOException {
         LabUser user = site.newUser();
-        site.afterStory(() -> site.usher("resource update editor --no-block-transfers"));
+        site.afterStory(() -> site.usher("resource update editor --no-block-transfers --yes"));
 
         site.runInBrowser(
                 "print.mjs",

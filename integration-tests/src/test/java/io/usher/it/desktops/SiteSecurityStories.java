@@ -34,7 +34,7 @@ class SiteSecurityStories {
     @Test
     void onlyASecondFactorLeadsToANewPasswordAndASession() throws IOException {
         site.usher("security update --second-factor=required");
-        site.afterStory(() -> site.usher("security update --second-factor=off"));
+        site.afterStory(() -> site.usher("security update --second-factor=off --yes"));
 
         LabUser user = site.newUser();
         site.host().type("chage --lastday 0 " + user.name());

@@ -54,7 +54,7 @@ final class HostChecks implements AutoCloseable {
                         .build());
         assertThat(rolesOf(token)).isEmpty();
 
-        site.usher("security update --host-account-roles");
+        site.usher("security update --host-account-roles --yes");
         try {
             assertThat(rolesOf(token)).containsExactly(Role.ROLE_OPERATOR);
         } finally {

@@ -1,17 +1,18 @@
 package io.usher.node.api;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.google.protobuf.Message;
+import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
-import org.junit.jupiter.api.Test;
+import io.usher.node.web.ErrorText;
+import io.usher.proto.v1.AssignSessionResponse;
+import io.usher.proto.v1.Consequence;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
-import io.usher.proto.v1.AssignSessionResponse;
-import java.util.List;
-import io.usher.node.web.ErrorText;
-import io.grpc.Status;
-import io.usher.proto.v1.Consequence;
-import com.google.protobuf.Message;
-import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 /** The API refuses a grave change unless its request confirms it. */
 class ConfirmationGrpcTest {
@@ -43,7 +44,8 @@ class ConfirmationGrpcTest {
         List<Consequence> foretold = consequences("UpdateSecuritySettings", SHORTER + " validate_only: true");
 
         assertThat(foretold).extracting(Consequence::getKind).containsExactly(Consequence.Kind.KIND_RECORDS_DELETED);
-        assertThat(consequences("UpdateSecuritySettings", SHORTER + " confirm: true")).isEqualTo(foretold);
+        assertThat(consequences("UpdateSecuritySettings", SHORTER + " confirm: true"))
+                .isEqualTo(foretold);
     }
 
     @Test
@@ -61,7 +63,8 @@ class ConfirmationGrpcTest {
 
     @Test
     void anUndoNeedsAConfirmationToo() {
-        Message closed = calls.ask("UpdateResource", "resource { name: 'resources/desk' default_effect: FILTER_EFFECT_DENY }");
+        Message closed =
+                calls.ask("UpdateResource", "resource { name: 'resources/desk' default_effect: FILTER_EFFECT_DENY }");
         String undo = "position: '" + TextCalls.header(closed).getRevision() + "'";
 
         assertThat(Errors.of(() -> calls.ask("RevertChange", undo)).message()).contains("opens to everyone: desk");
@@ -77,13 +80,16 @@ class ConfirmationGrpcTest {
         calls.ask("CreateBinding", "binding { host: 'hosts/win' pool: 'pools/lab' user: 'anna' }");
         calls.ask("DeleteHost", "name: 'hosts/win'");
 
-        assertThat(Errors.of(() -> calls.ask("DeletePool", "name: 'pools/lab'")).reason()).isEqualTo("CONFIRMATION_REQUIRED");
-        assertThat(consequences("DeletePool", "name: 'pools/lab' request_id: 'r1'")).isEmpty();
+        assertThat(Errors.of(() -> calls.ask("DeletePool", "name: 'pools/lab'")).reason())
+                .isEqualTo("CONFIRMATION_REQUIRED");
+        assertThat(consequences("DeletePool", "name: 'pools/lab' request_id: 'r1'"))
+                .isEmpty();
     }
 
     @Test
     void endingASessionNeedsNeitherAConfirmationNorARead() {
-        AssignSessionResponse assigned = (AssignSessionResponse) calls.ask("AssignSession", "user: 'anna' resource: 'resources/desk'");
+        AssignSessionResponse assigned =
+                (AssignSessionResponse) calls.ask("AssignSession", "user: 'anna' resource: 'resources/desk'");
         String end = "name: '" + assigned.getAssignment().getSession() + "'";
         assertThat(consequences("EndSession", end + " validate_only: true"))
                 .extracting(Consequence::getDescription)

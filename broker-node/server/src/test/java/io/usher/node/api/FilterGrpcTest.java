@@ -162,6 +162,7 @@ class FilterGrpcTest {
                         .setResource(Resource.newBuilder().setName("resources/desk"))
                         .setUpdateMask(
                                 FieldMask.newBuilder().addPaths("filter_rules").addPaths("default_effect"))
+                        .setConfirm(true)
                         .build());
 
         assertThat(assign("guests").getHost()).isNotEmpty();

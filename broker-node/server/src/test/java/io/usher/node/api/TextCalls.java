@@ -1,17 +1,17 @@
 package io.usher.node.api;
 
-import io.usher.proto.v1.ResponseHeader;
-import java.util.TreeMap;
-import java.util.Objects;
-import io.grpc.CallOptions;
-import io.grpc.MethodDescriptor.PrototypeMarshaller;
-import java.util.Map;
-import io.grpc.stub.ClientCalls;
-import com.google.protobuf.TextFormat;
-import java.io.IOException;
-import io.grpc.MethodDescriptor;
-import io.grpc.Channel;
 import com.google.protobuf.Message;
+import com.google.protobuf.TextFormat;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.stub.ClientCalls;
+import io.usher.proto.v1.ResponseHeader;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /** Makes any unary call of the API by its own name, with a request in the text format. */
 record TextCalls(Channel channel) {
@@ -30,7 +30,8 @@ record TextCalls(Channel channel) {
     }
 
     static ResponseHeader header(Message response) {
-        return (ResponseHeader) response.getField(response.getDescriptorForType().findFieldByName("header"));
+        return (ResponseHeader)
+                response.getField(response.getDescriptorForType().findFieldByName("header"));
     }
 
     static Message prototype(MethodDescriptor<Message, Message> method) {

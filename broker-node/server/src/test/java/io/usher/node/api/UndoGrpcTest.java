@@ -1,10 +1,11 @@
 package io.usher.node.api;
 
-import org.junit.jupiter.api.AfterEach;
-import io.usher.proto.v1.GetPoolResponse;
-import org.junit.jupiter.api.Test;
-import io.usher.proto.v1.Pool;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.proto.v1.GetPoolResponse;
+import io.usher.proto.v1.Pool;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** An undo compares the fields that its change has changed, and no others. */
 class UndoGrpcTest {

@@ -8,10 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.PrototypeMarshaller;
-import io.grpc.stub.ClientCalls;
 import io.usher.core.command.AddHost;
 import io.usher.core.command.AdvanceRotation;
 import io.usher.core.command.CreateSignIn;
@@ -44,14 +41,11 @@ import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.ConnectRequest.InventoryEntry.State;
 import io.usher.proto.v1.CreateJoinTokenResponse;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -355,8 +349,10 @@ class ValidateOnlyTest {
 
     private Set<String> withField() {
         return methods.entrySet().stream()
-                .filter(method ->
-                        TextCalls.prototype(method.getValue()).getDescriptorForType().findFieldByName("validate_only") != null)
+                .filter(method -> TextCalls.prototype(method.getValue())
+                                .getDescriptorForType()
+                                .findFieldByName("validate_only")
+                        != null)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

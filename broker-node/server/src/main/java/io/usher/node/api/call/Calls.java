@@ -61,8 +61,9 @@ public final class Calls {
      */
     public <R> void answer(Message request, StreamObserver<R> observer, Function<Call, CompletionStage<R>> work) {
         // A batch is reviewed as a whole, and not change by change.
-        Optional<ReviewingBroker> review =
-                unguarded instanceof DraftBroker ? Optional.empty() : ReviewingBroker.of(broker, request);
+        Optional<ReviewingBroker> review = unguarded instanceof DraftBroker
+                ? Optional.empty()
+                : ReviewingBroker.of(broker, this::logTime, request);
         if (review.isEmpty()) {
             answer(observer, work);
             return;

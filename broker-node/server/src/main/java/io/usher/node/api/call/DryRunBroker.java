@@ -16,7 +16,6 @@ import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
 import io.usher.node.replication.Submission;
 import io.usher.node.wire.CallFailures;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -52,11 +51,6 @@ record DryRunBroker(ReplicatedBroker site) implements ReplicatedBroker {
         return site.names();
     }
 
-    @Override
-    public Optional<LogTime> currentLogTime() {
-        return site.currentLogTime();
-    }
-
     /** Without a primary, the error for reads advises a stale read, which is no use for a change. */
     static CompletionException translate(Throwable failure) {
         return new CompletionException(
@@ -66,16 +60,12 @@ record DryRunBroker(ReplicatedBroker site) implements ReplicatedBroker {
     }
 
     private Reply decide(BrokerView view, Submission submission) {
-        return DryRun.of(view, supposed(site, view, submission), submission.command());
-    }
-
-    /** Returns the context that a command would have if it were the next one. */
-    static CommandContext supposed(ReplicatedBroker site, BrokerView view, Submission submission) {
-        return new CommandContext(
+        CommandContext supposed = new CommandContext(
                 view.applied().untaken(),
                 site.currentLogTime().orElseGet(() -> new LogTime(System.currentTimeMillis())),
                 submission.request(),
                 submission.origin());
+        return DryRun.of(view, supposed, submission.command());
     }
 
     @Override

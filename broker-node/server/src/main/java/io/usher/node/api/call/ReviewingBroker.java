@@ -3,6 +3,8 @@ package io.usher.node.api.call;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.usher.core.command.CommandContext;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.state.BrokerView;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Stands in for the site during one call: computes the consequences of its command, and refuses it if the request has
@@ -30,10 +33,12 @@ import java.util.function.Function;
 final class ReviewingBroker implements ReplicatedBroker {
 
     private final ReplicatedBroker site;
+    private final Supplier<LogTime> clock;
     private final boolean isConfirmed;
     private volatile List<Consequence> consequences = List.of();
 
-    private ReviewingBroker(ReplicatedBroker site, boolean isConfirmed) {
+    private ReviewingBroker(ReplicatedBroker site, Supplier<LogTime> clock, boolean isConfirmed) {
+        this.clock = clock;
         this.site = site;
         this.isConfirmed = isConfirmed;
     }
@@ -42,22 +47,18 @@ final class ReviewingBroker implements ReplicatedBroker {
      * Returns the review of a dry run, or of a request that has the field confirm. The others, such as a log-off, do
      * only what they say, and are spared the read.
      */
-    static Optional<ReviewingBroker> of(ReplicatedBroker site, Message request) {
+    static Optional<ReviewingBroker> of(ReplicatedBroker site, Supplier<LogTime> clock, Message request) {
         Descriptor type = request.getDescriptorForType();
         if ((boolean) request.getField(type.findFieldByName("validate_only"))) {
-            return Optional.of(new ReviewingBroker(new DryRunBroker(site), true));
+            return Optional.of(new ReviewingBroker(new DryRunBroker(site), clock, true));
         }
         return Optional.ofNullable(type.findFieldByName("confirm"))
-                .map(confirm -> new ReviewingBroker(site, (boolean) request.getField(confirm)));
+                .map(confirm -> new ReviewingBroker(site, clock, (boolean) request.getField(confirm)));
     }
 
     @Override
     public CompletionStage<Committed> submit(Submission submission) {
-        return site.read(
-                        Freshness.LINEARIZABLE,
-                        submission.deadline(),
-                        view -> Consequences.of(
-                                view, DryRunBroker.supposed(site, view, submission), submission.command()))
+        return site.read(Freshness.LINEARIZABLE, submission.deadline(), view -> review(view, submission))
                 .exceptionally(failure -> {
                     throw DryRunBroker.translate(CallFailures.unwrap(failure));
                 })
@@ -71,6 +72,12 @@ final class ReviewingBroker implements ReplicatedBroker {
                     }
                     return site.submit(submission);
                 });
+    }
+
+    private List<Consequence> review(BrokerView view, Submission submission) {
+        CommandContext supposed =
+                new CommandContext(view.applied().untaken(), clock.get(), submission.request(), submission.origin());
+        return Consequences.of(view, supposed, submission.command());
     }
 
     /** Returns the response with the consequences in its header. */

@@ -23,8 +23,8 @@ record MachineEffects(Transition change, Findings found) {
             Effect.grave(Kind.KIND_MACHINES_ERASED, "erases all files on these hosts, as soon as they are empty");
     private static final Effect DELETED =
             Effect.grave(Kind.KIND_MACHINES_ERASED, "deletes machines with their files, as soon as they are empty");
-    private static final Effect DISPOSABLE =
-            Effect.grave(Kind.KIND_PROTECTION_WEAKENED, "lets these pools erase the files that users save on their hosts");
+    private static final Effect DISPOSABLE = Effect.grave(
+            Kind.KIND_PROTECTION_WEAKENED, "lets these pools erase the files that users save on their hosts");
     private static final Effect UNKEPT =
             Effect.grave(Kind.KIND_MACHINES_ERASED, "no longer keeps these machines, which may hold users' files");
     private static final Effect REPLACED =

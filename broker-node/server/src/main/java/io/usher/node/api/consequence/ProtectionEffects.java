@@ -1,11 +1,11 @@
 package io.usher.node.api.consequence;
 
-import io.usher.node.siteconfig.ConfigKey;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.SecuritySettings;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.node.configstore.ConfiguredMethods;
+import io.usher.node.siteconfig.ConfigKey;
 import io.usher.node.siteconfig.section.BackupSection;
 import io.usher.node.siteconfig.section.HostAccountsSection;
 import io.usher.node.siteconfig.section.MailSection;
@@ -104,7 +104,10 @@ record ProtectionEffects(Transition change, Findings found) {
         }
         weakens(!value(is, BackupSection.ENABLED), BackupSection.ENABLED.name(), "turns backups off");
         String passphrase = BackupSection.PASSPHRASE.name();
-        weakens(was.find(passphrase).isPresent() && is.find(passphrase).isEmpty(), passphrase, "leaves the site's keys out of backups");
+        weakens(
+                was.find(passphrase).isPresent() && is.find(passphrase).isEmpty(),
+                passphrase,
+                "leaves the site's keys out of backups");
         long kept = value(is, BackupSection.KEEP);
         if (kept < value(was, BackupSection.KEEP)) {
             String text = "keeps " + kept + " backups instead of " + value(was, BackupSection.KEEP);

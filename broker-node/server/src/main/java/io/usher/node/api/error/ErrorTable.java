@@ -181,7 +181,8 @@ final class ErrorTable {
         row(
                 "FOLDER_NOT_EMPTY",
                 Code.FAILED_PRECONDITION,
-                "folder {folder} has {folders} folders and {resources} resources in it; move or remove them first");
+                "folder {folder} has {folders} folders and {resources} resources in it; remove them first, or move them"
+                        + " and give them its access rules");
         row(
                 "FOLDER_IN_ITSELF",
                 Code.FAILED_PRECONDITION,
