@@ -59,7 +59,14 @@ class SettingsRoundTripTest {
 
             Path file = Files.writeString(folder.resolve("site"), usher(first, 0, "export"));
             usher(applied, 0, "apply", "-f", file.toString(), "--yes");
-            usher(copied, 0, "site", "copy-settings", "--from", first.address());
+            // A copy weakens nothing, so it begins at the weakest.
+            usher(
+                    copied,
+                    0,
+                    ("site config set --yes security.host-account-roles=true security.sign-in-lifetime=30d"
+                                    + " security.access-record-retention=1")
+                            .split(" "));
+            usher(copied, 0, "site", "copy-settings", "--from", first.address(), "--yes");
 
             assertThat(settings(applied)).isEqualTo(settings(first));
             assertThat(copiedSettings(copied)).isEqualTo(copiedSettings(first));
@@ -84,7 +91,8 @@ class SettingsRoundTripTest {
         assertThat(run.err().lines())
                 .as("seed %d", seed)
                 .allMatch(line ->
-                        line.matches("warning: .* have no effect without auto-power; .*|Not included: .*|.*windows.*"));
+                        line.matches("warning: .* have no effect without auto-power; .*|Not included: .*|.*windows.*"
+                                + "|(warning|note): this change .*"));
         assertThat(run.code()).isEqualTo(ExitCode.DONE);
         return run.out();
     }

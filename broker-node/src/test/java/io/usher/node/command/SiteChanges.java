@@ -49,6 +49,7 @@ final class SiteChanges implements AutoCloseable {
                     .changeSettings(ChangeSettingsRequest.newBuilder()
                             .addChanges(change)
                             .setValidateOnly(isDryRun)
+                            .setConfirm(true)
                             .build());
             return Optional.empty();
         } catch (StatusRuntimeException e) {
