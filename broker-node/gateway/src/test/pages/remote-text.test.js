@@ -102,8 +102,9 @@ test("text that was refused goes to a helper that announces itself later, once",
   const host = await connectToOldXrdp();
   await host.copy("😀");
   host.announceHelper();
-  await host.copy("😀");
+  await nextTask().then(nextTask);
   await host.answer();
+  await host.copy("😀");
   await host.receive(DATA_REQUEST);
   assert.deepEqual([host.sent, host.requests.length, host.refusals], [["", ""], 1, []]);
 });
