@@ -106,7 +106,7 @@ async function resize(browser) {
 async function blockTransfers(browser) {
   const { page } = await openDesktop(browser);
   const block = async (option) => {
-    await change(`resource update desktop ${option}`, "resource update desktop --no-block-transfers");
+    await change(`resource update desktop ${option} --yes`, "resource update desktop --no-block-transfers --yes");
     await page.goto(portal);
     await open(page);
   };
