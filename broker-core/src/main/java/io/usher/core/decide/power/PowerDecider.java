@@ -135,7 +135,8 @@ public final class PowerDecider {
                     : Optional.of(CloneRules.refuse(host, "its machine has not joined; 'usher host reset' deletes it"));
         }
         if (CloneRules.isRestored(view, host)) {
-            return Optional.of(CloneRules.refuse(host, "the site was restored; run 'usher pool resume' first"));
+            return Optional.of(
+                    CloneRules.refuse(host, "the site was restored or rolled back; run 'usher pool resume' first"));
         }
         return CloneRules.hasOwner(view, host)
                 ? Optional.of(CloneRules.refuse(host, "it has an owner; run 'usher binding delete' first"))

@@ -74,7 +74,7 @@ function machines({ template, maxMachines, templateStatus: { machineCount, relea
 function status({ template, maxMachines, templateStatus }) {
   const { current, trial, restored, machineCount, outdatedCount } = templateStatus;
   const remarks = [
-    restored && state("warning", "Paused since the site was restored. Check, then resume."),
+    restored && state("warning", "Paused since the site was restored or rolled back. Check, then resume."),
     trial.number > 0 && state("notice", `Trying version ${versionText(trial)}`
       + (machineCount >= maxMachines ? "; the pool is full, and a trial needs one machine" : "")),
     ...[current, trial].filter(({ failure }) => failure.count > 0).map(failureText),
