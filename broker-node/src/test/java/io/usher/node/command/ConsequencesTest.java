@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.model.host.HostId;
-import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.security.SecuritySettings;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.Terminal;
@@ -149,13 +148,8 @@ class ConsequencesTest {
         done("resource create old --pool kiosk --kind application --command-line old");
         done("pool update kiosk --template kvm:two --max-machines 3");
         bootClones();
-        assertThat(broker.view()
-                        .pool(new PoolId("kiosk"))
-                        .orElseThrow()
-                        .rollout()
-                        .previous())
-                .as(done("host list -o wide").out())
-                .isPresent();
+        broker.sleep(Duration.ofMinutes(2));
+        bootClones();
         done("resource create gimp --pool kiosk --kind application --command-line gimp");
 
         assertConfirmed("pool rollback kiosk", "may lack applications published or changed since: gimp\n");

@@ -87,6 +87,23 @@ class ConfirmationGrpcTest {
     }
 
     @Test
+    void aHostWithItsOwnersFilesGoesToAnotherUserOnlyWhenConfirmed() {
+        String add = "host_id: 'win' host { pool: 'pools/office' agentless_address: 'win:3389' }";
+        String bind = "binding { host: 'hosts/win' pool: 'pools/office' user: '%s' }";
+        calls.ask("AddHost", add);
+        calls.ask("CreateBinding", bind.formatted("anna"));
+        // A host that comes back counts as used by its owner.
+        calls.ask("DeleteHost", "name: 'hosts/win'");
+        calls.ask("AddHost", add);
+        calls.ask("DeleteBinding", "name: 'bindings/win'");
+
+        assertThat(Errors.of(() -> calls.ask("CreateBinding", bind.formatted("ben")))
+                        .message())
+                .contains("with their owners' files: win (user anna)");
+        assertThat(consequences("CreateBinding", bind.formatted("anna"))).isEmpty();
+    }
+
+    @Test
     void endingASessionNeedsNeitherAConfirmationNorARead() {
         AssignSessionResponse assigned =
                 (AssignSessionResponse) calls.ask("AssignSession", "user: 'anna' resource: 'resources/desk'");

@@ -28,12 +28,12 @@ record MachineEffects(Transition change, Findings found) {
     private static final Effect UNKEPT =
             Effect.grave(Kind.KIND_MACHINES_ERASED, "no longer keeps these machines, which may hold users' files");
     private static final Effect REPLACED =
-            Effect.notice(Kind.KIND_MACHINES_ERASED, "replaces these machines once a trial clone is healthy");
+            Effect.notice(Kind.KIND_MACHINES_ERASED, "replaces these machines with new clones");
     private static final Effect UNINSTALLED = Effect.grave(
             Kind.KIND_ACCESS_LOST, "returns to a template that may lack applications published or changed since");
 
     void find() {
-        change.hosts().forEach(this::resets);
+        change.hosts().forEach(this::erasures);
         for (PoolChange pool : change.pools()) {
             deletions(pool);
             if (pool.is().settings().disposableHomes() && !pool.was().settings().disposableHomes()) {
@@ -45,13 +45,19 @@ record MachineEffects(Transition change, Findings found) {
         }
     }
 
-    private void resets(Host host) {
+    private void erasures(Host host) {
         Optional<Host> was = change.before().host(host.id());
         boolean wasDue = was.filter(
                         known -> known.machine().equals(host.machine()) && isResetAfterUse(change.before(), known))
                 .isPresent();
         if (isResetAfterUse(change.after(), host) && !wasDue) {
             add(RESET, host);
+        }
+        if (CloneRules.isWrongKind(change.after(), host)
+                && isDisposable(host)
+                && was.filter(known -> CloneRules.isWrongKind(change.before(), known))
+                        .isEmpty()) {
+            add(REPLACED, host);
         }
         if (isBeingErased(host) && was.filter(MachineEffects::isBeingErased).isEmpty()) {
             add(ORDERED, host);
@@ -61,7 +67,8 @@ record MachineEffects(Transition change, Findings found) {
     private static boolean isResetAfterUse(BrokerView view, Host host) {
         return view.pool(host.pool()).orElseThrow().settings().powerPolicy().resetAfterLogOff()
                 && host.machine().isPresent()
-                && host.power().orElseThrow().use() == MachineUse.USED;
+                && host.power().orElseThrow().use() == MachineUse.USED
+                && !CloneRules.isKeptFromReset(view, host);
     }
 
     private static boolean isBeingErased(Host host) {

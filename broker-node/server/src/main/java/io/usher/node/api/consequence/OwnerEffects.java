@@ -2,8 +2,10 @@ package io.usher.node.api.consequence;
 
 import io.usher.core.event.Event;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.host.BindingOwner;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
+import io.usher.core.model.host.HostFiles;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
@@ -20,6 +22,8 @@ record OwnerEffects(Transition change, Findings found) {
     private static final Effect DISOWNED = Effect.grave(Kind.KIND_ACCESS_LOST, RELEASED.text());
     private static final Effect HANDED_ON =
             Effect.grave(Kind.KIND_MACHINES_HANDED_ON, "lets other users onto these hosts, with their owners' files");
+    private static final Effect CLEANED = Effect.notice(
+            Kind.KIND_MACHINES_HANDED_ON, "lets any user onto these hosts, with whatever is left on them");
     private static final Effect LOCKED_OUT = Effect.grave(
             Kind.KIND_ACCESS_LOST,
             "leaves the owners of these hosts without a desktop until their bindings are deleted");
@@ -49,8 +53,30 @@ record OwnerEffects(Transition change, Findings found) {
                 .forEach(pool -> bindingsOf(pool.is().id())
                         .filter(binding -> inForce(binding.host()).isPresent() && !holds(pool.is(), binding))
                         .forEach(binding -> lose(binding, DISOWNED)));
+        change.events(Event.BindingChanged.class).forEach(event -> bound(event.binding()));
+        change.events(Event.HostChanged.class).stream()
+                .map(Event.HostChanged::host)
+                .filter(host -> !host.files().kept())
+                .flatMap(host -> change
+                        .before()
+                        .host(host.id())
+                        .filter(was -> was.files().kept())
+                        .stream())
+                .forEach(was -> found.add(CLEANED, "hosts/" + was.id(), was.id().value()));
         change.events(Event.PoolDeleted.class)
                 .forEach(event -> bindingsOf(event.pool()).forEach(binding -> add(FORGOTTEN, binding)));
+    }
+
+    private void bound(HostBinding binding) {
+        HostFiles files = change.before().host(binding.host()).map(Host::files).orElse(HostFiles.NONE);
+        if (files.kept()
+                && files.owner()
+                        .filter(owner ->
+                                owner.isSame(binding.owner(), change.before().names()))
+                        .isEmpty()) {
+            String former = files.owner().map(BindingOwner::toString).orElse("an unknown owner");
+            found.add(HANDED_ON, "hosts/" + binding.host(), binding.host() + " (" + former + ")");
+        }
     }
 
     private boolean holds(Pool pool, HostBinding binding) {
