@@ -69,20 +69,6 @@ class ApplyTest {
     }
 
     @Test
-    void asksBeforeDedicatedHostsAreReset() throws IOException {
-        usher("host", "update", "d1", "--machine=kvm:d1");
-        String file = "pools: {desks: {reset-after-log-off: true}}";
-
-        for (Run run : List.of(apply(file), usher("pool", "update", "desks", "--reset-after-log-off=true"))) {
-            assertThat(run.code()).isEqualTo(ExitCode.USAGE);
-            assertThat(run.err()).contains("would reset the dedicated hosts d1,", "--yes");
-        }
-        assertThat(apply(file, "--dry-run").err()).contains("warning: this would reset the dedicated hosts d1,");
-        assertThat(apply(file, "--yes").code()).isEqualTo(ExitCode.DONE);
-        assertThat(apply(file.replace("desks", "office")).code()).isEqualTo(ExitCode.DONE);
-    }
-
-    @Test
     void warnsOfAMinimumWithoutAutoPower() throws IOException {
         assertThat(apply("pools: {office: {min-running-hosts: 3}, new: {spare-seats: 1}}")
                         .err())

@@ -57,7 +57,8 @@ class ConfirmationGrpcTest {
         calls.ask("UpdateResource", "resource { name: 'resources/desk' folder: 'folders/old' }");
         String rulesMove = """
                 changes { update_folder { folder { name: 'folders/old' default_effect: FILTER_EFFECT_ALLOW } } }
-                changes { update_resource { resource { name: 'resources/desk' default_effect: FILTER_EFFECT_DENY } } }""";
+                changes { update_resource { resource { name: 'resources/desk' default_effect: FILTER_EFFECT_DENY } } }
+                """;
         assertThat(consequences("ChangeSettings", rulesMove)).noneMatch(Consequence::getNeedsConfirmation);
     }
 

@@ -347,8 +347,7 @@ public final class ScheduleCommand extends CommandGroup {
     /** Deletes a schedule. */
     @Command(
             name = "delete",
-            description = "Delete a schedule, even while it is running. The effects of its steps remain: 'usher pool"
-                    + " enable' opens hosts that it has closed.",
+            description = "Delete a schedule, even while it is running. Then the hosts that it has closed open again.",
             footer = "  usher schedule delete night --yes")
     static final class Delete extends DeleteCommand {
         @Parameters(paramLabel = "SCHEDULE", converter = NameConverter.Schedule.class, description = "The schedule.")
