@@ -66,7 +66,7 @@ class PowerStories {
         click(first, "touch /var/tmp/from-first; exit").awaitSuccess();
         awaitStoppedContainer();
         assertThat(hypervisor.containerHas("/var/tmp/from-first")).isTrue();
-        site.usher("pool update elastic --reset-after-log-off true --yes");
+        site.usher("pool update elastic --reset-after-log-off true --disposable-homes true --yes");
 
         click(next, "touch /var/tmp/from-next; find /var/tmp -fprint " + SEEN + "; exit")
                 .awaitSuccess();
