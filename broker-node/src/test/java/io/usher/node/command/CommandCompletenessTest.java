@@ -211,7 +211,7 @@ class CommandCompletenessTest {
     void everyCommandHasAVerbOrAReason(@TempDir Path folder) {
         send("site update --display-name Test", UpdateSite.class);
         send("site upgrade --yes", RaiseFeatureLevel.class);
-        send("security update --host-account-roles", UpdateSecuritySettings.class);
+        send("security update --host-account-roles --yes", UpdateSecuritySettings.class);
         send("branding update --title Example", UpdateBranding.class);
         send("role grant operator cn:alice", GrantRole.class);
         send("role revoke operator cn:alice --yes", RevokeRole.class);
