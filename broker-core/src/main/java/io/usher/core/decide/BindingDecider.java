@@ -94,6 +94,10 @@ final class BindingDecider {
         }
         List<Event> events = new ArrayList<>();
         view.bindings().find(command.host()).ifPresent(binding -> events.add(new BindingRemoved(binding.host())));
+        if (!command.cleaned() && !view.sessionsOn(command.host()).isEmpty()) {
+            // The owner may be on the way, and arrive without a binding.
+            OwnersFiles.noteUse(view, command.host(), events);
+        }
         cleaned.ifPresent(
                 host -> events.add(OwnersFiles.changed(host.with(host.files().released(context.position())))));
         return events.isEmpty()

@@ -7,6 +7,7 @@ import io.usher.core.event.HostChange;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.model.session.Session;
@@ -27,10 +28,8 @@ final class OwnersFiles {
         }
         List<Event> events = new ArrayList<>(ruling.events());
         for (Event event : ruling.events()) {
-            if (event instanceof Event.SessionChanged changed && isArrival(view, changed.session())) {
-                view.host(changed.session().host())
-                        .filter(host -> !host.isWrongKind(pool(view, host).settings(), view.featureLevel()))
-                        .ifPresent(host -> note(view, ChangedHosts.after(host, events), events));
+            if (event instanceof Event.SessionChanged changed && isArrival(changed.session())) {
+                noteUse(view, changed.session().host(), events);
             } else if (event instanceof Event.SiteChanged changed && beginsToKeep(view, changed.site())) {
                 view.hosts().forEach(host -> noteAtUpgrade(view, host, events));
             }
@@ -38,9 +37,16 @@ final class OwnersFiles {
         return new Ruling(ruling.reply(), events, ruling.audit());
     }
 
-    private static boolean isArrival(BrokerView view, Session session) {
-        return view.featureLevel().covers(FeatureLevel.KEPT_MACHINES)
-                && session.state() != SessionState.ENDED
+    /** Adds the event for a host that its owner uses. */
+    static void noteUse(BrokerView view, HostId id, List<Event> events) {
+        view.host(id)
+                .filter(host -> view.featureLevel().covers(FeatureLevel.KEPT_MACHINES))
+                .filter(host -> !host.isWrongKind(pool(view, host).settings(), view.featureLevel()))
+                .ifPresent(host -> note(view, ChangedHosts.after(host, events), events));
+    }
+
+    private static boolean isArrival(Session session) {
+        return session.state() != SessionState.ENDED
                 && session.status().confirmed().isPresent();
     }
 

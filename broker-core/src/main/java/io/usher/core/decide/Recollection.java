@@ -42,8 +42,10 @@ final class Recollection {
         this.context = context;
         this.before = before;
         pool = view.pool(before.pool()).orElseThrow();
-        // What a machine remembers right after its reset comes from its snapshot.
-        boolean isJustReset = before.use() == MachineUse.RESET && before.powerState() != PowerState.OFF;
+        // A machine's snapshot may hold a memory from a lost history, which would have it reset again and again.
+        boolean isJustReset = pool.settings().powerPolicy().resetAfterLogOff()
+                && before.use() == MachineUse.RESET
+                && before.powerState() != PowerState.OFF;
         memory = reported.map(known -> isJustReset ? HostMemory.NONE : known);
         forgottenOwner = memory.filter(known -> known.hasNewerOwner(before)).flatMap(HostMemory::owner);
         // The log may have grown past the agent's revision again.

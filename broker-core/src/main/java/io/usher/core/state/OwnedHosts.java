@@ -33,7 +33,9 @@ public interface OwnedHosts {
     /** See {@link Host#doubted}. */
     default Host doubted(Pool pool, Host host) {
         PoolSettings settings = pool.settings();
-        return host.doubted(settings.dedication().isOn() && !isInForce(pool, host.id()), settings.powerPolicy());
+        // An owner may have come since, and lose the binding later.
+        boolean isOpen = !isInForce(pool, host.id()) || !host.files().remembered();
+        return host.doubted(settings.dedication().isOn() && isOpen, settings.powerPolicy());
     }
 
     /** Bindings that were unused for the retention time of their pool, in order of time and host. */

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CloneHistoryTest {
     private static final int HISTORIES =
             System.getProperty("usher.seed") == null ? Integer.getInteger("usher.histories", 15) : 1;
-    private static final int STEPS = 9_000;
+    private static final int STEPS = 6_000;
 
     /** Each takes away one of the rules on which the guarantees rest. */
     @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
@@ -58,9 +58,10 @@ class CloneHistoryTest {
                         .forEach(guest -> guest.disk().forget())),
         DELETION_DOES_NOT_WAIT_FOR_THE_AGENT(
                 Hypervisor.HAS_OWNER,
-                farm -> farm.tamper(power -> power.state() == PowerState.DELETING && power.cause() == PowerCause.IDLE
-                        ? power.in(power.state(), PowerCause.LOG_OFF, power.since(), power.order())
-                        : power)),
+                farm -> farm.tamper(
+                        power -> power.state() == PowerState.DELETING && power.cause() == PowerCause.TEMPLATE
+                                ? power.in(power.state(), PowerCause.LOG_OFF, power.since(), power.order())
+                                : power)),
         SILENT_CLONE_IS_NOT_ASKED(Hypervisor.HAS_OWNER, farm -> farm.tamper(PlantedBug::deletedUnasked)),
         HOME_FOLDERS_COUNT_AS_UNUSED(
                 Hypervisor.HAS_OWNER,

@@ -8,37 +8,31 @@ import io.usher.core.command.DeleteBinding;
 import io.usher.core.command.EndSession;
 import io.usher.core.command.ExpireQueue;
 import io.usher.core.command.MarkHostLost;
-import io.usher.core.decide.clone.CloneRules;
 import io.usher.core.forecast.DuePower;
 import io.usher.core.model.host.BindingOwner;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.pool.DedicationMode;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
-import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.PowerState;
-import io.usher.core.model.security.UserName;
-import io.usher.core.model.session.SessionState;
 import io.usher.core.state.StateImage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /** One random history of pools with templates. The machines judge it: see {@link Hypervisor} and {@link Guest}. */
 final class CloneWorld {
     static final String NOT_CONVERGED = "has not converged";
     static final String NOT_RETURNED = "has not come back to its owner";
 
-    private static final List<String> POOLS = List.of("clean", "local", "own", "shared");
+    static final List<String> POOLS = List.of("clean", "local", "own", "shared");
     private static final List<String> RESOURCES = List.of("clean", "desk", "local", "own", "shared");
     private static final List<String> TEMPLATES = List.of("one", "two", Hypervisor.BROKEN);
-    private static final int MAX = 3;
+    static final int MAX = 3;
 
     private final Farm farm = new Farm();
     private final Hypervisor hypervisor = farm.hypervisor();
@@ -193,23 +187,39 @@ final class CloneWorld {
     }
 
     private void disaster() {
+        boolean isRollback = farm.agentsRemember() && random.nextInt(3) > 0;
         switch (random.nextInt(6)) {
-            case 0 -> backup = farm.view().image();
-            case 1, 2, 3 -> {
-                if (farm.view().hosts().stream().noneMatch(this::isBeingErased)) {
-                    snapshot = farm.view().image();
-                }
-            }
-            case 4 -> {
-                if (random.nextBoolean()) {
-                    restore();
-                }
-            }
+            case 0, 1, 2, 3 -> save();
+            case 4 -> lose(isRollback);
             default -> {
-                if (farm.agentsRemember()) {
-                    rollBack();
-                }
+                workAfterSaving();
+                lose(isRollback);
             }
+        }
+    }
+
+    private void save() {
+        backup = farm.view().image();
+        if (farm.view().hosts().stream().noneMatch(this::isBeingErased)) {
+            snapshot = backup;
+        }
+    }
+
+    /** By chance alone, machines are seldom both unused at a snapshot and used before the rollback. */
+    private void workAfterSaving() {
+        resume();
+        POOLS.forEach(pool -> farm.setTemplate(pool, Optional.of("one"), MAX));
+        pass(1, Duration.ZERO, () -> {});
+        save();
+        String user = "u" + random.nextInt(3);
+        pass(2, Duration.ZERO, () -> RESOURCES.forEach(resource -> farm.click(user, resource)));
+    }
+
+    private void lose(boolean isRollback) {
+        if (isRollback) {
+            rollBack();
+        } else {
+            restore();
         }
     }
 
@@ -228,6 +238,7 @@ final class CloneWorld {
         List<Guest> madeSince = hypervisor.forgottenGuests();
         loseHistory();
         if (!farm.agentsRemember()) {
+            List.copyOf(farm.view().sessions()).forEach(session -> farm.apply(new EndSession(session.id())));
             // The backup does not know who has got which host since, so its bindings need an administrator's check.
             List.copyOf(farm.view().bindings().all()).forEach(binding -> farm.apply(new DeleteBinding(binding.host())));
         } else if (random.nextBoolean()) {
@@ -257,6 +268,16 @@ final class CloneWorld {
         hypervisor.rolledBack();
         isRolledBack = true;
         loseHistory();
+        if (random.nextBoolean()) {
+            // The primary is quicker than the agents, and has a reason to delete machines.
+            farm.setTemplate(any(List.of("local", "own")), Optional.empty(), 0);
+            hypervisor.guests().stream().filter(guest -> !guest.isRunning()).forEach(Guest::fallSilent);
+            for (int round = 0; round < 3; round++) {
+                farm.review();
+                bugOfCore.accept(farm);
+                farm.driveAll();
+            }
+        }
     }
 
     /** The former brokers are dead, and so are their calls. */
@@ -270,7 +291,7 @@ final class CloneWorld {
         }
     }
 
-    private void resume() {
+    void resume() {
         hypervisor.deleteUnknown();
         POOLS.forEach(pool -> farm.accept("ResumePool id=" + pool));
         isRestored = false;
@@ -294,82 +315,14 @@ final class CloneWorld {
         }
     }
 
-    /**
-     * Once faults end and the template works, every seat can be had, and afterwards only spare machines of the current
-     * version remain. An administrator is needed only after a restore, for personal desktops, and for machines that
-     * were {@linkplain Hypervisor#isRecreated created again}.
-     */
+    /** See {@link CloneRecovery}. */
     void recover() {
         calls.clear();
         stalled.clear();
-        if (isRestored) {
-            resume();
-        }
-        farm.dedicate("own", DedicationMode.USER);
-        farm.dedicate("shared", DedicationMode.OFF);
-        for (String pool : POOLS) {
-            farm.setTemplate(pool, Optional.of("two"), MAX);
-            farm.accept("ControlPoolLogons pool=" + pool + " control=ENABLED");
-        }
-        pass(8, Duration.ofMinutes(20), this::deleteKeptMachines);
-        List<String> users = POOLS.stream()
-                .flatMap(pool -> IntStream.range(0, Set.of("local", "shared").contains(pool) ? 2 * MAX : MAX)
-                        .mapToObj(seat -> pool + "-" + seat))
-                .toList();
-        pass(
-                40,
-                Duration.ofSeconds(15),
-                () -> users.stream()
-                        .filter(user -> !isServed(user))
-                        .forEach(user -> farm.click(user, user.replaceFirst("-.*", ""))));
-        assertThat(users).as("%s: %s", NOT_CONVERGED, states()).allMatch(this::isServed);
-        pass(6, Duration.ofMinutes(5), () -> hypervisor.guests().forEach(Guest::logOffAll));
-        assertThat(hypervisor.count(new PoolId("own"))).as("personal desktops").isEqualTo(MAX);
-        assertThat(farm.view().hosts().stream()
-                        .filter(host ->
-                                !host.isPersonal() && !host.pool().value().equals("local"))
-                        .flatMap(host -> host.cloned().stream()))
-                .as("%s: %s", NOT_CONVERGED, states())
-                .hasSizeLessThanOrEqualTo(2)
-                .allMatch(clone -> clone.template().id().equals("two"));
+        new CloneRecovery(this, farm).recover();
     }
 
-    private void deleteKeptMachines() {
-        hypervisor.guests().forEach(Guest::logOffAll);
-        for (Host host : List.copyOf(farm.view().hosts())) {
-            farm.tell("DeleteBinding host=" + host.id());
-            if (host.isFromTemplate()
-                    && (CloneRules.isKept(farm.view(), host) || hypervisor.isRecreated(host) || isMute(host))) {
-                List.copyOf(farm.view().sessionsOn(host.id()))
-                        .forEach(session -> farm.apply(new EndSession(session.id())));
-                hypervisor.reset(farm.host(host.id().value()));
-            }
-        }
-    }
-
-    /** A clone that has worked and no longer starts is not deleted unasked. */
-    private boolean isMute(Host host) {
-        return host.powerState() == PowerState.FAILED
-                && host.cloned()
-                        .filter(clone -> clone.stage() == CloneStage.PROVEN)
-                        .isPresent()
-                && CloneRules.needsAsking(farm.view(), host);
-    }
-
-    private List<String> states() {
-        return farm.view().hosts().stream()
-                .map(host -> "\n" + host.id() + " " + host.status().state() + " "
-                        + farm.view().seats(host.id()) + " "
-                        + host.status().load().logins() + " logins " + host.power())
-                .toList();
-    }
-
-    private boolean isServed(String user) {
-        return farm.view().sessionsOf(new UserName(user)).stream()
-                .anyMatch(session -> session.state() == SessionState.ACTIVE);
-    }
-
-    private void pass(int rounds, Duration each, Runnable users) {
+    void pass(int rounds, Duration each, Runnable users) {
         for (int round = 0; round < rounds; round++) {
             farm.after(each).apply(new ExpireQueue(100));
             for (Host host : List.copyOf(farm.view().hosts())) {

@@ -238,6 +238,11 @@ final class Guest {
         logOffAll();
     }
 
+    /** No driver tells how a forgotten clone was made, so an administrator may bind a linked one. */
+    void adopt() {
+        isLinked = false;
+    }
+
     GuestDisk disk() {
         return disk;
     }

@@ -168,6 +168,7 @@ final class Hypervisor {
                     && present.filter(machine -> clones.containsKey(machine.id()))
                             .isEmpty()) {
                 farm.apply(new AdoptClone(clone.guest.id, clone.pool, clone.identity, present));
+                clone.guest.adopt();
             }
         }
     }

@@ -234,7 +234,8 @@ public final class PowerDecider {
 
     /** The loss of a personal desktop needs an administrator, and that of a new clone counts against its template. */
     private boolean isReplaceable(Host host) {
-        return !CloneRules.isKept(view, host)
+        boolean isOnlyDoubted = host.files().unasked() && !CloneRules.hasOwner(view, host);
+        return (isOnlyDoubted || !CloneRules.isKept(view, host))
                 && host.cloned()
                         .filter(clone -> clone.stage() != CloneStage.NEW && !clone.mayBeCreated(context.now()))
                         .isPresent();

@@ -189,14 +189,15 @@ public record Host(
     /**
      * The host in a site that has lost a part of its history, in which the host may have had users.
      *
-     * @param isUnbound whether its pool is dedicated, and it has no owner there
+     * @param isDedicated whether it may have got an owner's files that the site would not hear of in time
      */
-    public Host doubted(boolean isUnbound, PowerPolicy policy) {
-        boolean mayHaveOwner = isUnbound
-                && !policy.resetAfterLogOff()
-                && (!isFromTemplate() || machine().isPresent());
+    public Host doubted(boolean isDedicated, PowerPolicy policy) {
+        boolean mayBeBound = !isFromTemplate()
+                || (machine().isPresent() && cloned().orElseThrow().personal());
+        boolean mayHaveOwner = isDedicated && mayBeBound && !policy.resetAfterLogOff();
         Host host = mayHaveOwner ? with(files().doubted()) : this;
-        boolean canTell = mayHaveOwner || files().remembered();
+        boolean canTell =
+                use() != MachineUse.RESET && !policy.resetAfterLogOff() && (mayHaveOwner || files().remembered());
         return power.map(known -> host.with(known.doubted(canTell))).orElse(host);
     }
 
