@@ -209,7 +209,13 @@ final class PoolRules {
             case OFF, FAILED -> !host.isUp();
             default -> false;
         };
+        // It could neither be started nor be relied on to report, so the stop has to end first.
+        HostPower power = PowerChanges.power(host);
+        boolean isStopping = view.featureLevel().covers(FeatureLevel.KEPT_MACHINES)
+                && power.stopRequested()
+                && !power.hasFailed(PowerAction.DELETE);
         return isSettled
+                && !isStopping
                 && mayTakeDown(host, PowerAction.DELETE)
                 && !(CloneRules.needsAsking(view, host) && waitsAfterFailedStarts(host));
     }
