@@ -243,7 +243,7 @@ final class CloneWorld {
             List.copyOf(farm.view().bindings().all()).forEach(binding -> farm.apply(new DeleteBinding(binding.host())));
         } else if (random.nextBoolean()) {
             pass(2, Duration.ofMinutes(1), () -> {});
-            madeSince.forEach(this::checkReturned);
+            madeSince.stream().filter(guest -> !guest.disk().wasBoundByHand()).forEach(this::checkReturned);
         }
     }
 

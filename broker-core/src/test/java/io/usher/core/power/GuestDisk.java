@@ -42,6 +42,10 @@ final class GuestDisk {
         boundByHand.add(user);
     }
 
+    boolean wasBoundByHand() {
+        return !boundByHand.isEmpty();
+    }
+
     void removeFiles() {
         filesOf = Optional.empty();
         owner = Optional.empty();
