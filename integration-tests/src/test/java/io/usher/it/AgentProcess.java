@@ -60,6 +60,25 @@ public final class AgentProcess implements AutoCloseable {
                 List.of("env", "XDG_DATA_DIRS=" + dataDirectories));
     }
 
+    /** Starts one that takes its sessions from a file, and keeps its own files in the folder, as under systemd. */
+    public static AgentProcess reading(TestCluster cluster, Path folder, String host, String pool, Path sessions) {
+        Map<String, String> settings = Map.of(
+                "host.id",
+                host,
+                "host.pool",
+                pool,
+                "source",
+                "command",
+                "commands.list",
+                "['cat', '" + sessions + "']",
+                "commands.end",
+                "['false', '{key}']",
+                "commands.disconnect",
+                "['false', '{key}']");
+        return start(
+                Installation.ofThisBuild(), cluster, folder, settings, List.of("env", "STATE_DIRECTORY=" + folder));
+    }
+
     private static AgentProcess start(
             Installation release, TestCluster cluster, Path folder, Map<String, String> settings, List<String> prefix) {
         Map<String, String> all = new TreeMap<>(settings);
