@@ -44,12 +44,17 @@ public final class PowerChanges {
 
     /**
      * Whether a user may be working on the host. One that is up may still run sessions that it has to end. A login that
-     * was reported after the order for a deletion counts even if the host has been lost since.
+     * was reported after the order for a deletion, or the pool's for a stop, counts even if the host has been lost
+     * since.
      */
     boolean isInUse(Host host) {
+        boolean isStoppedByPool = view.featureLevel().covers(FeatureLevel.KEPT_MACHINES)
+                && host.power()
+                        .filter(power -> power.isGoingDown() && !power.isOrderedByHand())
+                        .isPresent();
         return view.seats(host.id()).taken() > 0
                 || (host.isUp() && !isEmpty(host))
-                || (host.powerState() == PowerState.DELETING
+                || ((host.powerState() == PowerState.DELETING || isStoppedByPool)
                         && host.status().load().logins() > 0);
     }
 
