@@ -1,5 +1,5 @@
 // Scheduled backups in the console.
-import { act, confirm, dialog, fitsEverywhere, visit } from "./console-steps.mjs";
+import { accept, act, confirm, dialog, fitsEverywhere, visit } from "./console-steps.mjs";
 
 const brokers = (page) => page.getByRole("table", { name: "Backups by broker" });
 
@@ -35,6 +35,6 @@ export async function backupsAreScheduledAndTakenOnRequest(page) {
 
 async function turnOff(page) {
   await act(page, "Turn off backups");
-  await confirm(page, "Turn off");
+  await accept(page, "Turn off");
   await page.getByText("Backups are not scheduled.", { exact: true }).waitFor();
 }

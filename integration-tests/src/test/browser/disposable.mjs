@@ -10,10 +10,11 @@ await withPage(async (page) => {
   await page.getByRole("link", { name: "on-demand", exact: true }).click();
   page.setDefaultTimeout(300_000);
   await awaitTerminal(page);
+  page.setDefaultTimeout(60_000);
 
   await page.locator("#upload[title*='50 GB']").waitFor({ state: "attached" });
   await page.locator("#picker").setInputFiles({ name: "essay.txt", mimeType: "text/plain", buffer: Buffer.from("a") });
-  await page.getByText(`Uploaded essay.txt to “Uploads” in your home folder. ${WARNING}`).waitFor();
+  await page.getByText(`to “Uploads” in your home folder. ${WARNING}`).waitFor();
   await page.screenshot({ path: `${process.env.LAB_LOG}.upload.png` });
 
   const home = await page.context().newPage();
@@ -29,5 +30,5 @@ await withPage(async (page) => {
   await page.getByRole("dialog").getByText(WARNING).waitFor();
   await page.screenshot({ path: `${process.env.LAB_LOG}.log-off.png` });
   await page.locator("#log-off-confirm").click();
-  await page.getByText("You have been logged off").waitFor();
+  await page.getByRole("heading", { name: "Logged off" }).waitFor();
 });

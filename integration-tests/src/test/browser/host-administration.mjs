@@ -40,6 +40,13 @@ async function reserveHostAndLicence(admin, browser) {
   await act(admin, "Release host h1");
   await confirm(admin, "Release");
   await setDedication(admin, "No");
+  await visit(admin, "Hosts");
+  await admin.getByText(`files of user ${ownerName}`).waitFor();
+  await admin.getByRole("link", { name: "h1", exact: true }).click();
+  await admin.getByText("This host gets no new user.").waitFor();
+  await admin.screenshot({ path: "target/pictures/console-held-host.png" });
+  await act(admin, "Confirm clean-up of host h1");
+  await confirm(admin, "Confirm");
   await other.getByText("All licences are in use").waitFor();
 }
 

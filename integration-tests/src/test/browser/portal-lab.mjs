@@ -1,7 +1,7 @@
 // The script's side of PortalLab, which starts a process for each story and ends the sessions afterwards.
 import assert from "node:assert/strict";
 import { withBrowser } from "./browser.mjs";
-import { usher } from "./commands.mjs";
+import { usher, usherText } from "./commands.mjs";
 import { picture, site } from "./portal-steps.mjs";
 
 const reversals = [];
@@ -10,13 +10,13 @@ const reversals = [];
 export async function play(stories) {
   await stories[site.story]();
   for (const line of reversals) {
-    await usher(...line.split(" "));
+    await usherText(...line.split(" "));
   }
 }
 
 // Runs a command, and another one after the story.
 export async function change(line, reversal) {
-  await usher(...line.split(" "));
+  await usherText(...line.split(" "));
   reversals.unshift(reversal);
 }
 

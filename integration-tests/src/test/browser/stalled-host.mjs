@@ -7,7 +7,8 @@ import { awaitTerminal, inSession, onHost, open, signIn, usher, withPage } from 
 const [portal, user, password, freezer] = process.argv.slice(2);
 
 const TO_BROKERS = "ipproto tcp dport 7400 blackhole";
-const sessions = async () => JSON.parse((await usher("session", "list", "--output=json")).stdout).sessions;
+const sessions = async () =>
+  JSON.parse((await usher("session", "list", `--user=${user}`, "--output=json")).stdout).sessions;
 
 let typed = "";
 

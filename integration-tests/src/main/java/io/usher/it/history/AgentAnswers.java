@@ -36,11 +36,18 @@ final class AgentAnswers {
                 new Violation(WitnessCheck.WRONG_ANSWER, WitnessCheck.about(operation) + ", the log says " + says));
     }
 
-    /** A later inventory without news is not in the log, and gets the same answer if that has no orders. */
+    /**
+     * A later inventory without news is not in the log, and gets the same answer if that has no orders. The files of
+     * the host come from a later read.
+     */
     private static boolean isAnswerOrRepetition(ConnectResponse.InventoryTaken taken, Message logged) {
         return logged instanceof ConnectResponse.InventoryTaken first
                 && (taken.getEpoch() == first.getEpoch()
                         || (taken.getEpoch() > first.getEpoch() && first.getOrdersCount() == 0))
-                && taken.toBuilder().setEpoch(first.getEpoch()).build().equals(first);
+                && taken.toBuilder()
+                        .setEpoch(first.getEpoch())
+                        .clearFiles()
+                        .build()
+                        .equals(first);
     }
 }

@@ -182,7 +182,7 @@ class HostFeatureStories {
         site.awaitEnd(BOB, h2, application);
         assertThat(h1.desktopOf(ALICE)).as("a desktop does not linger").contains(desktop.xServer());
 
-        site.change("host update h1 --disconnected-timeout=2s", "host update h1 --disconnected-timeout=inherit");
+        site.change("host update h1 --disconnected-timeout=2s --yes", "host update h1 --disconnected-timeout=inherit");
         site.awaitEnd(ALICE, h1, desktop);
     }
 
@@ -190,12 +190,12 @@ class HostFeatureStories {
     void keepsADedicatedDesktopForItsOwner() {
         site.change("pool update office --dedicated=user", "pool update office --dedicated=off");
         Desktop first = site.open(ALICE, h1, "desktop");
-        site.afterTest(() -> site.run("binding delete h1 --yes"));
+        site.afterTest(() -> site.run("binding delete h1 --cleaned --yes"));
         site.run("session log-off --user=alice --yes");
         site.awaitEnd(ALICE, h1, first);
 
         site.open(BOB, h2, "desktop");
-        site.afterTest(() -> site.run("binding delete h2 --yes"));
+        site.afterTest(() -> site.run("binding delete h2 --cleaned --yes"));
         site.open(ALICE, h1, "west");
     }
 

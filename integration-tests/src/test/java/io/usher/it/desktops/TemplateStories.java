@@ -87,7 +87,7 @@ class TemplateStories {
         assertThatNobodyGotIn(user);
 
         nest.server().type("rm " + MACHINES + "{bare," + container("lab-001") + "}/etc/fstab");
-        until("the trial has failed", () -> site.usher("pool get lab").contains("--disposable-homes true"));
+        until("the trial has failed", () -> site.usher("host list").contains("--disposable-homes true"));
         assertThatNobodyGotIn(user);
 
         site.usher("pool update lab --disposable-homes true --yes");
@@ -195,7 +195,7 @@ class TemplateStories {
         assertThat(server.type("virsh dumpxml " + domain)).contains("<entry name='serial'>lab-001 usher_", "mark=");
         String image = server.type("qemu-img info --force-share " + disk);
 
-        site.usher("pool update lab --no-template");
+        site.usher("pool update lab --no-template --yes");
         site.usher("host reset lab-001 --yes");
         awaitNoHosts();
         assertThat(server.type("virsh list --all --name; ls /var/lib/guests")
@@ -206,7 +206,7 @@ class TemplateStories {
     }
 
     private void removeTemplate() {
-        site.usher("pool update lab --no-template");
+        site.usher("pool update lab --no-template --yes");
         awaitNoHosts();
     }
 

@@ -106,7 +106,7 @@ class SecurityIT {
                         .containsPattern("m2 .*VERIFIED")
                         .containsPattern("m3 .*VERIFIED"));
         // Later tests change keys and certificates, and each change would cost every broker another backup.
-        site.usher("backup schedule --off");
+        site.usher("backup schedule --off --yes");
     }
 
     @Test

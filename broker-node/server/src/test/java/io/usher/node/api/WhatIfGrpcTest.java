@@ -78,7 +78,7 @@ class WhatIfGrpcTest {
                 .setUsersReturn(true));
 
         assertThat(forecast.getHostsList()).allSatisfy(found -> {
-            assertThat(found.getTakenAfter()).isEqualTo(found.getHost().equals(other) ? 1 : 0);
+            assertThat(found.getTakenAfter()).isEqualTo(1);
             assertThat(found.getState())
                     .isEqualTo(found.getHost().equals(other) ? Host.State.STATE_UP : Host.State.STATE_LOST);
         });

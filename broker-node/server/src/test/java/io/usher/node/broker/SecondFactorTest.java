@@ -283,6 +283,7 @@ class SecondFactorTest {
                                 .setName("securitySettings")
                                 .setSecondFactorRequired(true)
                                 .addSecondFactorExemptNetworks(exempt))
+                        .setConfirm(true)
                         .build());
     }
 

@@ -124,6 +124,9 @@ final class Catalog {
         if (resource.getBlockedTransfersCount() > 0) {
             tile.put("browserOnly", true);
         }
+        if (resource.getDeletesFiles()) {
+            tile.put("deletesFiles", true);
+        }
         if (isRemoteApp(resource)) {
             tile.put("fileOnly", true);
         }

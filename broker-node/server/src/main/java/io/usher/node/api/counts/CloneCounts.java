@@ -44,9 +44,8 @@ public record CloneCounts(int machines, int outdated, int released, int onTrial)
         List<String> warnings = new ArrayList<>();
         if (rollout.restored()) {
             warnings.add("pool " + pool.id()
-                    + " creates and deletes no machines since the site was restored or rolled back; run 'usher pool check "
-                    + pool.id()
-                    + "', then 'usher pool resume " + pool.id() + "'");
+                    + " creates and deletes no machines since the site was restored or rolled back;"
+                    + " run 'usher pool check " + pool.id() + "', then 'usher pool resume " + pool.id() + "'");
         }
         rollout.inUse().filter(TemplateVersion::isFailing).forEach(version -> warnings.add(paused(pool, version)));
         if (rollout.trial().isPresent()

@@ -161,6 +161,7 @@ export const MESSAGES = {
   "BackupStatus": {
     "scheduled": "flag", "running": "flag", "count": "number", "latestTime": "time", "latestFile": "text",
     "latestBytes": "number", "overdue": "flag", "error": "text", "includesKeys": "flag", "omittedFiles": "text[]",
+    "lacksPassphrase": "flag",
   },
   "Binding": {"name": "text", "host": "text", "pool": "text", "user": "text", "device": "text", "usedTime": "time"},
   "Branding": {
@@ -193,6 +194,9 @@ export const MESSAGES = {
   },
   "ClientZone": {"network": "text", "zone": "text"},
   "ClonedMachine": {"machine": "text", "version": "number", "template": "text", "personal": "flag", "failed": "flag"},
+  "Consequence": {
+    "kind": "text", "description": "text", "needsConfirmation": "flag", "subjects": "text[]", "subjectCount": "number",
+  },
   "ControlHostLogonsResponse": {"header": "ResponseHeader", "host": "Host", "userCount": "number"},
   "ControlPoolLogonsResponse": {"header": "ResponseHeader", "changedHostCount": "number", "userCount": "number"},
   "CounterReading": {"counter": "text", "permille": "number"},
@@ -277,7 +281,7 @@ export const MESSAGES = {
   "GetSiteConfigResponse": {"header": "ResponseHeader", "config": "SiteConfig"},
   "GetSiteResponse": {"header": "ResponseHeader", "site": "Site"},
   "GrantRoleResponse": {"header": "ResponseHeader", "grant": "RoleGrant", "warnings": "text[]"},
-  "HealthProblem": {"cause": "text", "detail": "text", "remedy": "text"},
+  "HealthProblem": {"cause": "text", "detail": "text", "remedy": "text", "exactCause": "text"},
   "Host": {
     "name": "text", "pool": "text", "description": "text", "weight": "number", "maxSessions": "number",
     "logonControl": "text", "state": "text", "stateTime": "time", "endpoint": "text", "incarnation": "text",
@@ -286,11 +290,13 @@ export const MESSAGES = {
     "failedLogons": "number", "failuresExpireTime": "time", "lingerTimeout": "span", "disconnectedTimeout": "span",
     "routes": "Route[]", "labels": "Label[]", "agentlessAddress": "text", "sessionHelper": "flag",
     "sessionHelperProblem": "text", "agentVersion": "text", "machine": "text", "power": "Power", "health": "HostHealth",
-    "trust": "HostTrust",
+    "trust": "HostTrust", "hold": "HostHold",
   },
   "HostHealth": {
     "state": "text", "stateTime": "time", "problems": "HealthProblem[]", "retryTime": "time", "logonDuration": "span",
+    "homes": "text", "restartNeeded": "flag",
   },
+  "HostHold": {"reason": "text", "advice": "text"},
   "HostIdentity": {"certificateSha256": "text", "nla": "flag"},
   "HostSample": {"count": "number", "hosts": "text[]"},
   "HostTrust": {"trusted": "HostIdentity", "proof": "text", "presented": "HostIdentity", "changed": "flag"},
@@ -380,9 +386,10 @@ export const MESSAGES = {
     "seatCost": "SeatCost", "openHostCount": "number", "lostHostCount": "number", "freeSeatCount": "number",
     "waitingCount": "number", "openSeatCount": "number", "autoPower": "flag", "minRunningHosts": "number",
     "spareSeats": "number", "stopDelay": "span", "startTimeout": "span", "scheduledMinimums": "ScheduledMinimum[]",
-    "holidays": "text[]", "timeZone": "text", "resetAfterLogOff": "flag", "stopAgentless": "flag", "template": "text",
-    "maxMachines": "number", "templateStatus": "TemplateStatus", "offHostCount": "number",
-    "startingHostCount": "number", "failedHostCount": "number", "unhealthyHostCount": "number",
+    "holidays": "text[]", "timeZone": "text", "resetAfterLogOff": "flag", "disposableHomes": "flag",
+    "stopAgentless": "flag", "template": "text", "maxMachines": "number", "templateStatus": "TemplateStatus",
+    "offHostCount": "number", "startingHostCount": "number", "failedHostCount": "number",
+    "unhealthyHostCount": "number",
   },
   "Power": {
     "state": "text", "stateTime": "time", "cause": "text", "failure": "PowerFailure", "clean": "flag",
@@ -411,7 +418,9 @@ export const MESSAGES = {
     "routes": "Route[]", "requiredLabels": "Label[]", "preferredLabels": "Label[]", "preferClientZone": "flag",
     "icon": "text", "blockedTransfers": "text[]", "multipleMonitors": "flag", "microphone": "flag",
   },
-  "ResponseHeader": {"revision": "number", "logTime": "time", "broker": "text", "term": "number"},
+  "ResponseHeader": {
+    "revision": "number", "logTime": "time", "broker": "text", "term": "number", "consequences": "Consequence[]",
+  },
   "ResumePoolResponse": {"header": "ResponseHeader", "pool": "Pool"},
   "RevertChangeResponse": {"header": "ResponseHeader", "object": "text", "warnings": "text[]"},
   "RevokeCredentialResponse": {"header": "ResponseHeader"},
@@ -512,7 +521,7 @@ export const MESSAGES = {
   "UserResource": {
     "resource": "text", "kind": "text", "displayName": "text", "folderPath": "text[]", "state": "text",
     "maintenanceMessage": "text", "visibility": "text", "stateOwner": "text", "filters": "FilterFinding[]",
-    "icon": "text", "commandLine": "text", "blockedTransfers": "text[]",
+    "icon": "text", "commandLine": "text", "blockedTransfers": "text[]", "deletesFiles": "flag",
   },
   "UserSecondFactors": {
     "user": "text", "totp": "flag", "passkeys": "number", "wrongCodes": "number", "unlockTime": "time",
@@ -676,6 +685,10 @@ export const SETTINGS = {
   "Pool.resetAfterLogOff": {
     label: "Reset each host to its snapshot after log-off", option: "reset-after-log-off",
     comment: "Whether a host takes one session and is then reset to its snapshot, which discards all changes on it.",
+  },
+  "Pool.disposableHomes": {
+    label: "Home folders are disposable", option: "disposable-homes",
+    comment: "Whether the files that users save on a host are deleted when its clone is deleted or its machine is reset. Users are told so. Without it, the pool deletes or resets a used machine only if its home folders are on a file server.",
   },
   "Pool.stopAgentless": {
     label: "Stop and reset agentless hosts too", option: "stop-agentless",

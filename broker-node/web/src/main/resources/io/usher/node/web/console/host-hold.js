@@ -26,8 +26,8 @@ export function holdNote({ hold }) {
  * @param {Host} host
  */
 export function cleanedButton({ name, hold }) {
-  return hold.advice.includes("--cleaned") && offer("Mark as cleaned", {
-    title: `Mark host ${id(name)} as cleaned`, verb: "Mark as cleaned", method: "BindingService/DeleteBinding",
+  return hold.advice.includes("--cleaned") && offer("Confirm clean-up", {
+    title: `Confirm clean-up of host ${id(name)}`, verb: "Confirm", method: "BindingService/DeleteBinding",
     isGrave: true,
     about: "Any user may then get this host. Usher erases nothing, so remove the files of its former owner first.",
     done: "Marked as cleaned.",

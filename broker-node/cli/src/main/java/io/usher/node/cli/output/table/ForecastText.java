@@ -51,7 +51,8 @@ public final class ForecastText {
     }
 
     private static boolean isDifferent(HostForecast host) {
-        return host.getTakenBefore() != host.getTakenAfter();
+        return host.getTakenBefore() != host.getTakenAfter()
+                || (host.getState() == Host.State.STATE_LOST && host.getTakenAfter() > 0);
     }
 
     private static Table hosts(List<HostForecast> hosts, Printer printer) {

@@ -117,7 +117,7 @@ public final class HostTable {
         }
         Cell.Tone tone =
                 host.getLogonControl() == LogonControl.LOGON_CONTROL_ENABLED ? Cell.Tone.NORMAL : Cell.Tone.ATTENTION;
-        return new Cell(Wording.word(host.getLogonControl()), tone);
+        return HoldText.cell(host).orElseGet(() -> new Cell(Wording.word(host.getLogonControl()), tone));
     }
 
     private static String sessions(Host host) {

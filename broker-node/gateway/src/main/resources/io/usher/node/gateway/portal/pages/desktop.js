@@ -1,8 +1,9 @@
 // The page of one desktop or application: gets a seat, connects, and comes back until there is a reason to stop.
 import { Refusal } from "./api.js";
-import { keepDesktopClipboard } from "./clipboard.js";
+import { keepDesktopClipboard, shareClipboard } from "./clipboard.js";
 import { CRASHED, untilCrash } from "./ironrdp/crash.js";
 import { lift, makeOpaque, offer, showProgress } from "./curtain.js";
+import { noteDisposable } from "./disposable.js";
 import { byId } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
 import { isUsingClipboard, transferFiles } from "./files.js";
@@ -141,6 +142,7 @@ function settingsChanged(used, seat, isShown) {
 
 async function connect(seat, logon, watch, idle) {
   const { launch, blocked = [] } = seat;
+  noteDisposable(seat);
   const isReturn = Boolean(opening.session);
   const used = settings();
   const layout = byId("keyboard").value;
@@ -169,6 +171,7 @@ async function connect(seat, logon, watch, idle) {
     makeOpaque();
     const terms = { session: seat.session, blocked, hasFuse: !host.lacksFuse, onClipboard: keepDesktopClipboard };
     transferFiles(host, terms, host.ended);
+    shareClipboard(host, terms);
     typeOver(host.text, { blocked, layout }, host.ended);
     idle.connected(host.idleTimeout);
     showMissingSound(host.lacksSound);

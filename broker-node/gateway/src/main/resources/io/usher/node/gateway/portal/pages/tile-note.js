@@ -3,11 +3,15 @@ import { text } from "./texts.js";
 
 /**
  * Empty where it would only repeat the name.
- * @param {{ name: string, kind: string, running?: boolean, earlier?: boolean, lost?: boolean }} tile
+ * @param {{ name: string, kind: string, running?: boolean, earlier?: boolean, lost?: boolean,
+ *   deletesFiles?: boolean }} tile
  */
-export function noteOf({ name, kind, running, earlier, lost }) {
+export function noteOf({ name, kind, running, earlier, lost, deletesFiles }) {
   if (lost || earlier) {
     return text(lost ? "notResponding" : "earlierSession");
+  }
+  if (deletesFiles) {
+    return text("filesDeleted");
   }
   const note = text(running ? "running" : kind);
   return note.toLowerCase() === name.toLowerCase() ? "" : note;
