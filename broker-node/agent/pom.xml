@@ -37,7 +37,7 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java-util</artifactId>
     </dependency>
-    <!-- Calls PAM and the account functions of the C library, which Java 17 cannot do by itself. -->
+    <!-- Calls PAM and the account functions of the C library. -->
     <dependency>
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>

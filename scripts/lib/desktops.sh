@@ -10,7 +10,7 @@ DESKTOP_TOOLS+=(ip ss ps unshare nsenter)
 # For published applications: what a host needs to show them, and some to publish.
 DESKTOP_TOOLS+=(tint2 wmctrl xprop gxmessage python3 fonts-dejavu-core mousepad galculator)
 # What only the tests need: two more servers, and for lab machines that boot and install the package, its dependencies.
-DESKTOP_TEST_TOOLS=(Xvnc freerdp-shadow-cli systemd dbus-daemon dpkg-deb adduser packaged-jre curl findmnt setpriv)
+DESKTOP_TEST_TOOLS=(Xvnc freerdp-shadow-cli systemd dbus-daemon dpkg-deb adduser curl findmnt setpriv)
 # For files in a tab, and the second browser.
 DESKTOP_TEST_TOOLS+=(fusermount3 firefox)
 # The machines that power drivers switch on and off, and the way to them.

@@ -9,8 +9,9 @@
 # with exit status 2 and says what to install. A good JDK is exported as JAVA_HOME. Where a tool comes from is said in
 # package_of, and nowhere else.
 
-OLDEST_JAVA=17
-OLDEST_MAVEN=3.8
+OLDEST_JAVA=25
+OLDEST_MAVEN=3.10
+OLDEST_NODE=26
 : "${ASSUME_YES:=false}"
 
 say() { printf '%s\n' "$*"; }
@@ -45,7 +46,7 @@ install_npm_packages() {
 # The Debian or Ubuntu package that brings a tool.
 package_of() {
   case "$1" in
-    jdk) newest_choice openjdk-17-jdk-headless openjdk-21-jdk-headless openjdk-25-jdk-headless default-jdk-headless ;;
+    jdk) echo "openjdk-$OLDEST_JAVA-jdk-headless" ;;
     dpkg-deb) echo dpkg ;;
     ansible-playbook) echo ansible-core ;;
     rpmbuild) echo rpm ;;
@@ -60,7 +61,6 @@ package_of() {
     systemd-analyze) echo systemd ;;
     promtool) newest_choice promtool prometheus ;;
     ip | ss) echo iproute2 ;;
-    node) echo nodejs ;;
     ps | pgrep) echo procps ;;
     unshare | nsenter | findmnt | setpriv) echo util-linux ;;
     Xvfb) echo xvfb ;;
@@ -68,7 +68,6 @@ package_of() {
     freerdp-shadow-cli) newest_choice freerdp2-shadow-x11 freerdp3-shadow-x11 ;;
     Xvnc) echo tigervnc-standalone-server ;;
     dbus-daemon) echo dbus ;;
-    packaged-jre) echo default-jre-headless ;;
     xsetroot) echo x11-xserver-utils ;;
     xmessage | xprop) echo x11-utils ;;
     import) echo imagemagick ;;
@@ -124,28 +123,16 @@ choose_jdk() {
   export JAVA_HOME="$home"
 }
 
-# The java of the newest JDK that is newer than the chosen one; nothing when there is none.
-newer_java() {
-  local newest version home
-  newest="$(known_jdks | tail -n 1)"
-  version="${newest%% *}"
-  home="${newest#* }"
-  if [[ -n "$version" ]] && ((version > $(java_version_of "$JAVA_HOME"))); then
-    echo "$home/bin/java"
-  fi
-}
-
-has_maven() {
-  command -v mvn >/dev/null || return 1
-  local version
-  version="$(mvn --version 2>/dev/null | sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p')"
-  [[ "$(printf '%s\n' "$OLDEST_MAVEN" "$version" | sort -V | head -n 1)" == "$OLDEST_MAVEN" ]]
+# Usage: is_at_least VERSION OLDEST
+is_at_least() {
+  [[ "$(printf '%s\n' "$1" "$2" | sort -V | head -n 1)" == "$2" ]]
 }
 
 has_tool() {
   case "$1" in
     jdk) choose_jdk ;;
-    maven) has_maven ;;
+    maven) is_at_least "$(mvn --version 2>/dev/null | sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p')" "$OLDEST_MAVEN" ;;
+    node | npm) command -v npm >/dev/null && is_at_least "$(node --version | tr -d v)" "$OLDEST_NODE" ;;
     xfreerdp) command -v xfreerdp >/dev/null || command -v xfreerdp3 >/dev/null ;; # That of freerdp3-x11.
     xorgxrdp) [[ -e /usr/lib/xorg/modules/libxorgxrdp.so ]] ;;
     freerdp-shadow-cli) command -v freerdp-shadow-cli >/dev/null || command -v freerdp-shadow-cli3 >/dev/null ;;
@@ -156,9 +143,6 @@ has_tool() {
     samba-* | python3-* | libvirt-* | gss-ntlmssp)
       dpkg-query --show --showformat '${db:Status-Status}' "$1" 2>/dev/null | grep -qx installed
       ;;
-    # One that apt knows of, since Usher's package depends on it.
-    packaged-jre) dpkg-query --show --showformat '${db:Status-Status} ${Provides}\n' |
-      grep '^installed .*java17-runtime-headless' >/dev/null ;;
     *) command -v "$1" >/dev/null ;;
   esac
 }
@@ -167,13 +151,18 @@ has_tool() {
 require_tools() {
   local tool missing=()
   for tool in "$@"; do
-    has_tool "$tool" || missing+=("$tool")
+    has_tool "$tool" && continue
+    # The packages of distributions are too old.
+    case "$tool" in
+      maven) cannot "Maven $OLDEST_MAVEN or newer is needed; install it from https://maven.apache.org" ;;
+      node | npm) cannot "Node.js $OLDEST_NODE or newer is needed, with npm; install it from https://nodejs.org" ;;
+    esac
+    missing+=("$tool")
   done
   ((${#missing[@]} == 0)) && return 0
   install_tools "${missing[@]}"
   for tool in "${missing[@]}"; do
-    has_tool "$tool" || cannot "$tool is still missing or too old after installing $(package_of "$tool")" \
-      "(needed: JDK $OLDEST_JAVA or newer, Maven $OLDEST_MAVEN or newer); install it by hand"
+    has_tool "$tool" || cannot "$tool is still missing after installing $(package_of "$tool"); install it by hand"
   done
 }
 

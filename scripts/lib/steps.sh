@@ -6,20 +6,9 @@
 run_step() {
   case "$1" in
     native-sockets) maven --threads 2 surefire:test@native-sockets ;;
-    newer-jdk) on_newer_jdk test.newer.jvm surefire:test@newer-jdk ;;
-    newer-jdk-all) on_newer_jdk test.jvm surefire:test -Dsurefire.reportNameSuffix=newer-jdk ;;
     debian-12:*) on_debian_12 "${1#*:}" ;;
     *) cannot "$budget names the step $1, which scripts/test does not know" ;;
   esac
-}
-
-# Usage: on_newer_jdk PROPERTY MAVEN-ARGUMENT...
-on_newer_jdk() {
-  if [[ -n "$(newer_java)" ]]; then
-    maven --threads 2 "-D$1=$(newer_java)" "${@:2}"
-  else
-    skip "unit tests on a newer JDK" "there is none in /usr/lib/jvm"
-  fi
 }
 
 # Repeats the stories of the installed site that are in some groups. Usage: on_debian_12 GROUP[,GROUP...]

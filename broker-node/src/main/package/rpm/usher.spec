@@ -5,7 +5,7 @@ Release: 1
 Summary: Connection broker for remote desktops and published applications
 License: Apache-2.0
 # Only the default Java of a release provides java-headless, and that may be an older one.
-Requires: (java-17-headless or java-21-headless or java-25-headless or java-headless >= 1:17)
+Requires: (java-25-headless or java-headless >= 1:25)
 Requires: bash, coreutils, findutils, grep, sed, python3, util-linux
 Requires(pre): shadow-utils
 Recommends: bash-completion, keepalived

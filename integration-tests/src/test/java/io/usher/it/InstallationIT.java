@@ -216,6 +216,18 @@ class InstallationIT {
     }
 
     /** Runs the script, and returns all that it printed. */
+    @Test
+    void namesAJavaThatIsTooOld(@TempDir Path jdk) throws IOException {
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21.0.8\"\n");
+        Path java = Files.createDirectory(jdk.resolve("bin")).resolve("java");
+        Files.copy(Path.of("/bin/true"), java, StandardCopyOption.COPY_ATTRIBUTES);
+        String usher = HOME.resolve("bin/usher").toString();
+
+        String output = run(new ProcessBuilder("env", "JAVA_HOME=" + jdk, usher).redirectErrorStream(true), 1);
+
+        assertThat(output).contains(java + " is older than Java 25");
+    }
+
     private static String run(Path home, String jvmOptions, String... arguments) {
         ProcessBuilder builder = new ProcessBuilder(home.resolve("bin/usher").toString()).redirectErrorStream(true);
         builder.command().addAll(List.of(arguments));

@@ -225,7 +225,7 @@ class PackageIT {
                         "/usr/share/zsh/site-functions/_usher",
                         "/usr/share/usher/proto/usher/v1/pool_service.proto");
         assertThat(run("rpm", "--query", "--requires", "--package", rpm).lines())
-                .anyMatch(need -> need.contains("java-17-headless or"))
+                .anyMatch(need -> need.contains("java-25-headless or"))
                 .noneMatch(need -> need.contains(".so"));
     }
 

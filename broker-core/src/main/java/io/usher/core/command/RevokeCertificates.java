@@ -17,7 +17,7 @@ public record RevokeCertificates(
 
     public RevokeCertificates {
         // Has the bounds of the texts.
-        var unused = new RevokedHolder(name, unit, LogTime.ZERO);
+        var _ = new RevokedHolder(name, unit, LogTime.ZERO);
     }
 
     /** A revocation by log time alone. */

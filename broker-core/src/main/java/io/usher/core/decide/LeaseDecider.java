@@ -144,7 +144,7 @@ final class LeaseDecider {
             SessionDecider.end(session, new SessionAction(ActionKind.LOG_OFF, name), context)
                     .ifPresent(orders::add);
         }
-        return orders;
+        return List.copyOf(orders);
     }
 
     private Event failed(Host host, int count) {

@@ -11,7 +11,7 @@ public final class CodePoints {
             fff0-fff8 1bca0-1bca3 1d173-1d17a e0000-e0fff
             """);
 
-    /** The characters of Unicode 13.0, the version of JDK 17: no broker runs with an older one. */
+    /** The characters of Unicode 13.0, the oldest version with which a broker has written a log. */
     public static final CodePoints OF_UNICODE_13 = new CodePoints("""
             0-377 37a-37f 384-38a 38c 38e-3a1 3a3-52f 531-556 559-58a 58d-58f 591-5c7 5d0-5ea 5ef-5f4 600-61c
             61e-70d 70f-74a 74d-7b1 7c0-7fa 7fd-82d 830-83e 840-85b 85e 860-86a 8a0-8b4 8b6-8c7 8d3-983 985-98c

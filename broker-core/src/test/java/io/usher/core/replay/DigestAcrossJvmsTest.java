@@ -54,7 +54,7 @@ class DigestAcrossJvmsTest {
         return new Jvm(Path.of(System.getProperty("java.home"), "bin", "java"), options, List.of(signs));
     }
 
-    /** JDKs of this machine that are not the one at work, 17 or newer. */
+    /** JDKs of this machine that are not the one at work, 25 or newer. */
     private static Stream<Path> otherVersions() throws IOException {
         if (!Files.isDirectory(OTHER_JVMS)) {
             return Stream.empty();
@@ -64,7 +64,7 @@ class DigestAcrossJvmsTest {
             TreeSet<Path> others = new TreeSet<>();
             homes.filter(home -> Files.isExecutable(home.resolve("bin/java")))
                     .map(DigestAcrossJvmsTest::real)
-                    .filter(home -> !home.equals(own) && feature(home) >= 17)
+                    .filter(home -> !home.equals(own) && feature(home) >= 25)
                     .forEach(others::add);
             return others.stream().map(home -> home.resolve("bin/java"));
         }
@@ -78,7 +78,7 @@ class DigestAcrossJvmsTest {
         }
     }
 
-    /** The number in a line like JAVA_VERSION="17.0.15" of the file that every JDK has. */
+    /** The number in a line like JAVA_VERSION="25.0.3" of the file that every JDK has. */
     private static int feature(Path home) {
         try (Stream<String> lines = Files.lines(home.resolve("release"))) {
             return lines.filter(line -> line.startsWith("JAVA_VERSION=\""))

@@ -170,7 +170,7 @@ class CommandTranscriptTest {
             lines.add("exit " + run.exit() + " " + run.code());
         }
         lines.add("");
-        return lines;
+        return List.copyOf(lines);
     }
 
     private Run run(SampleBroker broker, List<String> words) {

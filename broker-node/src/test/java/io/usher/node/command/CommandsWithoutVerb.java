@@ -1,7 +1,7 @@
 package io.usher.node.command;
 
-import io.usher.core.command.AdoptClone;
 import io.usher.core.command.AdmitNext;
+import io.usher.core.command.AdoptClone;
 import io.usher.core.command.AdvanceRotation;
 import io.usher.core.command.ChallengeSignIn;
 import io.usher.core.command.Command;
@@ -189,7 +189,11 @@ final class CommandsWithoutVerb {
                             Duration.ofSeconds(30)),
                     "the primary, before it creates a machine"),
             Map.entry(
-                    new AdoptClone(new HostId("h1"), new PoolId("lab"), new CloneIdentity(new Machine("kvm:vm1"), new UUID(0, 1).toString()), Optional.empty()),
+                    new AdoptClone(
+                            new HostId("h1"),
+                            new PoolId("lab"),
+                            new CloneIdentity(new Machine("kvm:vm1"), new UUID(0, 1).toString()),
+                            Optional.empty()),
                     "the primary, for a desktop that the site has forgotten"),
             Map.entry(new EnrollClone(new HostId("h1"), "a".repeat(64), "b".repeat(64)), "a clone, at its first boot"),
             Map.entry(

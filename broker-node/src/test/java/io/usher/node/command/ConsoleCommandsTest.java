@@ -97,7 +97,7 @@ class ConsoleCommandsTest {
                 .build();
         try {
             for (boolean stopping : List.of(false, true)) {
-                var unused = GatewayServiceGrpc.newBlockingStub(channel)
+                var _ = GatewayServiceGrpc.newBlockingStub(channel)
                         .registerGateway(RegisterGatewayRequest.newBuilder()
                                 .setGateway(Gateway.newBuilder().setName("gateways/old"))
                                 .setStopping(stopping)

@@ -326,7 +326,9 @@ class EnrollmentTest {
     /** In every file of the broker, its log included, and in a backup, which has the form of a snapshot. */
     @Test
     void neitherKeysNorSecretsAreInTheStoreOfTheBroker() throws Exception {
-        aMachineThatJoinsAgainKeepsItsKey();
+        JoinTokenText token = token(JoinToken.newBuilder().setPurpose(Purpose.PURPOSE_GATEWAY));
+        join(token, folder.resolve("gw"), named("gw"));
+        join(token, folder.resolve("gw"), named("gw"));
         List<String> secrets = List.of(
                 SECRET.toStringUtf8(),
                 HexFormat.of().formatHex(SECRET.toByteArray()),

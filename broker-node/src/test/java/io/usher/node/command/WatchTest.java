@@ -168,7 +168,7 @@ class WatchTest {
     void goesOnAfterAQuietTimeThatWasLongerThanTheTimeOfACall() {
         first.stream("WatchSessions", Message.class, (request, observer) -> {
             observer.onNext(granted(88, "41"));
-            var unused = CompletableFuture.runAsync(
+            var _ = CompletableFuture.runAsync(
                     () -> observer.onError(Status.UNAVAILABLE.asRuntimeException()),
                     CompletableFuture.delayedExecutor(2_500, TimeUnit.MILLISECONDS));
         });

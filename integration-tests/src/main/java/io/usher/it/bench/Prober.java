@@ -124,7 +124,7 @@ public final class Prober implements AutoCloseable {
                         askedAgain.incrementAndGet();
                         preferred.compareAndSet(broker, next(broker));
                         int other = first == First.IN_TURN ? next(broker) : preferred.get();
-                        var unused = clock.schedule(
+                        var _ = clock.schedule(
                                 () -> ask(other, write, end, answered),
                                 BEFORE_ASKING_AGAIN.toNanos(),
                                 TimeUnit.NANOSECONDS);

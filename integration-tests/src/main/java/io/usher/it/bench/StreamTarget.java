@@ -49,7 +49,7 @@ final class StreamTarget implements Target {
     @Override
     public void ask(Done done) {
         ManagedChannel channel = channels.get(Math.floorMod(turn.getAndIncrement(), channels.size()));
-        var unused = sender.assign(channel, requests.get(), DEADLINE).whenComplete((answer, cause) -> {
+        var _ = sender.assign(channel, requests.get(), DEADLINE).whenComplete((answer, cause) -> {
             if (cause == null) {
                 done.answered();
             } else {

@@ -58,7 +58,7 @@ final class WarmUp {
         Duration compilers = ProcessorTime.ofCompilers(jvms);
         for (Servers site : sites) {
             List<BenchRow> own =
-                    ofSites.stream().filter(row -> row.servers() == site).toList();
+                    ofSites.stream().filter(row -> row.servers().equals(site)).toList();
             // Assignments have most of the code, and every site gets the same number of seconds of them.
             for (BenchRow row : own) {
                 if (row.subject().peak().isEmpty()) {

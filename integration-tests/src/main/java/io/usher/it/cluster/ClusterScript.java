@@ -153,7 +153,7 @@ public final class ClusterScript {
     }
 
     /** Base of commands for single brokers. */
-    private abstract static class ToSome implements Callable<Integer> {
+    abstract static class ToSome implements Callable<Integer> {
 
         @Mixin
         private Site site = new Site();

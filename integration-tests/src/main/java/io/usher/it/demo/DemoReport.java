@@ -1,5 +1,7 @@
 package io.usher.it.demo;
 
+import com.google.errorprone.annotations.FormatMethod;
+import com.google.errorprone.annotations.FormatString;
 import io.usher.proto.v1.Session;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -145,7 +147,8 @@ record DemoReport(
         line(text, "  mean, and busiest host divided by mean", "%.1f, %.3f", ideal, ideal == 0 ? 0 : max / ideal);
     }
 
-    private static void line(StringBuilder text, String what, String format, Object... values) {
+    @FormatMethod
+    private static void line(StringBuilder text, String what, @FormatString String format, Object... values) {
         text.append(String.format(Locale.ROOT, "  %-" + WIDTH + "s ", what))
                 .append(String.format(Locale.ROOT, format, values))
                 .append('\n');

@@ -68,7 +68,7 @@ public final class DesktopDemo {
             return;
         }
         System.out.println("Press Enter to end the site.");
-        var unused = System.in.read();
+        var _ = System.in.read();
     }
 
     private static void print(long start, String step) {

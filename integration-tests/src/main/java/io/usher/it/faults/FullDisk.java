@@ -69,7 +69,7 @@ final class FullDisk implements FaultInjection {
         FilterRule.Criterion.Builder criterion =
                 FilterRule.Criterion.newBuilder().setKind(FilterRule.Criterion.Kind.KIND_CLIENT_NAME);
         IntStream.range(0, PATTERNS).forEach(i -> criterion.addObjects(i + "x".repeat(PATTERN_LENGTH)));
-        var unused = client.call(
+        var _ = client.call(
                 ResourceServiceGrpc.getCreateResourceMethod(),
                 CreateResourceRequest.newBuilder()
                         .setResourceId(Farm.DESKTOP)

@@ -27,15 +27,14 @@ public record Coverage(
         int unknown = 0;
         for (Operation operation : operations) {
             CallOutcome<? extends Message> outcome = operation.outcome();
-            if (outcome instanceof CallOutcome.Answered<?>) {
-                String method = operation.method();
-                answered.merge(method.substring(method.lastIndexOf('/') + 1), 1, Integer::sum);
-            } else if (outcome instanceof CallOutcome.Refused<?> refusal) {
-                refused.merge(refusal.reason(), 1, Integer::sum);
-            } else if (outcome instanceof CallOutcome.NotDone<?>) {
-                notDone++;
-            } else {
-                unknown++;
+            switch (outcome) {
+                case CallOutcome.Answered<?> _ -> {
+                    String method = operation.method();
+                    answered.merge(method.substring(method.lastIndexOf('/') + 1), 1, Integer::sum);
+                }
+                case CallOutcome.Refused<?> refusal -> refused.merge(refusal.reason(), 1, Integer::sum);
+                case CallOutcome.NotDone<?> _ -> notDone++;
+                default -> unknown++;
             }
         }
         long asked = log.commands().stream()

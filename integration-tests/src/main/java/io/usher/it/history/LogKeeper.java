@@ -47,7 +47,7 @@ public final class LogKeeper implements Closeable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot keep logs in " + kept, e);
         }
-        var unused = clock.scheduleWithFixedDelay(this::keep, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = clock.scheduleWithFixedDelay(this::keep, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Preserves every present segment that is complete or can be linked. */

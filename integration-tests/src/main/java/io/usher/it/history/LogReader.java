@@ -114,6 +114,6 @@ public final class LogReader {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the log segment " + segment, e);
         }
-        return entries;
+        return List.copyOf(entries);
     }
 }

@@ -68,19 +68,18 @@ public final class Recorder implements Closeable {
     }
 
     private static String json(Operation operation) {
-        String outcomeJson;
-        if (operation.outcome() instanceof CallOutcome.Answered<? extends Message> answered) {
-            outcomeJson = "\"outcome\":\"answered\",\"broker\":" + quoted(answered.broker()) + ",\"answer\":"
-                    + json(answered.answer());
-        } else if (operation.outcome() instanceof CallOutcome.Refused<?> refused) {
-            outcomeJson = "\"outcome\":\"refused\",\"reason\":" + quoted(refused.reason()) + ",\"details\":"
-                    + quoted(refused.details().toString());
-        } else if (operation.outcome() instanceof CallOutcome.NotDone<?> notDone) {
-            outcomeJson = "\"outcome\":\"not done\",\"reason\":" + quoted(notDone.reason());
-        } else {
-            outcomeJson = "\"outcome\":\"unknown\",\"story\":"
-                    + quoted(operation.outcome().toString());
-        }
+        String outcomeJson = switch (operation.outcome()) {
+            case CallOutcome.Answered<? extends Message> answered ->
+                "\"outcome\":\"answered\",\"broker\":" + quoted(answered.broker()) + ",\"answer\":"
+                        + json(answered.answer());
+            case CallOutcome.Refused<?> refused ->
+                "\"outcome\":\"refused\",\"reason\":" + quoted(refused.reason()) + ",\"details\":"
+                        + quoted(refused.details().toString());
+            case CallOutcome.NotDone<?> notDone -> "\"outcome\":\"not done\",\"reason\":" + quoted(notDone.reason());
+            default ->
+                "\"outcome\":\"unknown\",\"story\":"
+                        + quoted(operation.outcome().toString());
+        };
         return "{\"op\":" + operation.number() + ",\"client\":" + quoted(operation.client()) + ",\"method\":"
                 + quoted(operation.method()) + ",\"invoked\":"
                 + operation.span().invokedNanos() + ",\"returned\":"

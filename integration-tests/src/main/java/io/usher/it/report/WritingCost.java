@@ -87,7 +87,7 @@ final class WritingCost {
     private static long timeOfLatestWriter() {
         return THREADS.getThreadCpuTime(Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().equals("access-record"))
-                .mapToLong(Thread::getId)
+                .mapToLong(Thread::threadId)
                 .max()
                 .orElseThrow());
     }

@@ -70,7 +70,7 @@ final class LightHosts implements AutoCloseable {
             }
         });
         long first = ThreadLocalRandom.current().nextLong(interval.toNanos());
-        var unused = timer.scheduleAtFixedRate(send, first, interval.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = timer.scheduleAtFixedRate(send, first, interval.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     int count() {

@@ -43,18 +43,6 @@ import javax.net.ssl.TrustManager;
 final class Contenders implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private static final String HAPROXY = """
-            defaults
-              mode tcp
-              timeout connect 5s
-              timeout client 1m
-              timeout server 1m
-            listen source
-              bind 127.0.0.1:%d ssl crt %s
-              bind 127.0.0.1:%d
-              server source 127.0.0.1:%d
-            """;
-
     /** Opens a connection through a contender. */
     interface Connector {
         Download open() throws IOException, InterruptedException;
@@ -98,7 +86,7 @@ final class Contenders implements AutoCloseable {
         Files.copy(folder.resolve("server.key"), folder.resolve("server.crt.key"));
         Path file = Files.writeString(
                 folder.resolve("haproxy.cfg"),
-                HAPROXY.formatted(secure, folder.resolve("server.crt"), plain, source.port()));
+                haproxyConfiguration(secure, folder.resolve("server.crt"), plain, source.port()));
         OsProcess haproxy = listening("haproxy", List.of("haproxy", "-db", "-f", file.toString()), plain);
         return List.of(
                 new Contender("HAProxy, ends TLS", haproxy, () -> Download.direct(tls.getSocketFactory(), secure)),
@@ -172,5 +160,19 @@ final class Contenders implements AutoCloseable {
     @Override
     public void close() {
         Closing.all(List.copyOf(started));
+    }
+
+    private static String haproxyConfiguration(int secure, Path certificate, int plain, int source) {
+        return """
+                defaults
+                  mode tcp
+                  timeout connect 5s
+                  timeout client 1m
+                  timeout server 1m
+                listen source
+                  bind 127.0.0.1:%d ssl crt %s
+                  bind 127.0.0.1:%d
+                  server source 127.0.0.1:%d
+                """.formatted(secure, certificate, plain, source);
     }
 }

@@ -66,7 +66,7 @@ public final class BrowserScript {
         Path installed = FOLDER.resolve("node_modules/.checked-lock");
         Path turn = Path.of(System.getProperty("usher.source"), "integration-tests", "target", "npm.lock");
         try (FileChannel channel = FileChannel.open(turn, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            var unused = channel.lock();
+            var _ = channel.lock();
             if (!Files.exists(installed) || Files.mismatch(wanted, installed) >= 0) {
                 output(
                         List.of("npm", "ci", "--ignore-scripts", "--fetch-timeout=60000", "--prefix", "" + FOLDER),

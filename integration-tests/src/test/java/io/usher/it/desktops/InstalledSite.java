@@ -94,7 +94,7 @@ final class InstalledSite implements Fixture {
                         .containsPattern("m2 .*VERIFIED")
                         .containsPattern("m3 .*VERIFIED"));
         // Otherwise every restart and every new certificate derives keys from the passphrase, for seconds each.
-        usher("backup schedule --off");
+        usher("backup schedule --off --yes");
         usher("resource create terminal --command-line xterm --pool office");
         clean = new CleanSite(this::usher);
     }
@@ -166,6 +166,8 @@ final class InstalledSite implements Fixture {
     Hypervisor spare() throws IOException {
         if (spare == null) {
             LabServer server = machines.boot("spare", LabServer.Image.THIS_MACHINE);
+            server.type(
+                    InstalledMachines.SOURCE_TREE + "/scripts/lib/register-java " + System.getProperty("java.home"));
             machines.type("spare", "apt install --no-install-recommends ./usher.deb");
             spare = new Hypervisor(server);
         }

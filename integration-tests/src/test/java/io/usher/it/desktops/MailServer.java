@@ -10,42 +10,8 @@ import java.nio.file.Path;
 /** Exim on a lab machine. It requires STARTTLS and the account "usher", and delivers everything to one mailbox. */
 record MailServer(LabServer machine) {
 
-    private static final String CONFIGURATION = """
-            primary_hostname = mail.example.org
-            keep_environment =
-            daemon_smtp_ports = 587
-            tls_certificate = /etc/exim4/exim.crt
-            tls_privatekey = /etc/exim4/exim.key
-            acl_smtp_rcpt = recipient
-            acl_smtp_data = message
-
-            begin acl
-            recipient:
-              accept encrypted = *
-                     authenticated = *
-            message:
-              accept verify = header_syntax
-
-            begin routers
-            all:
-              driver = accept
-              transport = mailbox
-
-            begin transports
-            mailbox:
-              driver = appendfile
-              file = /var/mail/admins
-              user = mail
-
-            begin authenticators
-            PLAIN:
-              driver = plaintext
-              server_prompts = :
-              server_condition = ${if eq{$auth2 $auth3}{usher %s}}
-            """;
-
     static MailServer start(LabServer machine, String password) throws IOException {
-        Files.writeString(machine.file("/etc/exim4/exim4.conf"), CONFIGURATION.formatted(password));
+        Files.writeString(machine.file("/etc/exim4/exim4.conf"), configuration(password));
         machine.type("""
                 cd /etc/exim4 &&
                 openssl req -x509 -newkey rsa:2048 -noenc -subj /CN=mail -addext subjectAltName=IP:%s \
@@ -70,5 +36,41 @@ record MailServer(LabServer machine) {
                         .isRegularFile()
                         .content()
                         .contains("\nSubject: " + start));
+    }
+
+    private static String configuration(String password) {
+        return """
+                primary_hostname = mail.example.org
+                keep_environment =
+                daemon_smtp_ports = 587
+                tls_certificate = /etc/exim4/exim.crt
+                tls_privatekey = /etc/exim4/exim.key
+                acl_smtp_rcpt = recipient
+                acl_smtp_data = message
+
+                begin acl
+                recipient:
+                  accept encrypted = *
+                         authenticated = *
+                message:
+                  accept verify = header_syntax
+
+                begin routers
+                all:
+                  driver = accept
+                  transport = mailbox
+
+                begin transports
+                mailbox:
+                  driver = appendfile
+                  file = /var/mail/admins
+                  user = mail
+
+                begin authenticators
+                PLAIN:
+                  driver = plaintext
+                  server_prompts = :
+                  server_condition = ${if eq{$auth2 $auth3}{usher %s}}
+                """.formatted(password);
     }
 }

@@ -15,37 +15,6 @@ public final class Nginx implements AutoCloseable {
     /** The address from which it connects, so that a portal can tell it from a browser. */
     public static final String ADDRESS = "127.0.0.2";
 
-    private static final String CONFIGURATION = """
-            daemon off;
-            master_process off;
-            pid FOLDER/nginx.pid;
-            error_log stderr;
-            events {}
-            http {
-              access_log off;
-              client_body_temp_path FOLDER/body;
-              proxy_temp_path FOLDER/proxy;
-              fastcgi_temp_path FOLDER/fastcgi;
-              uwsgi_temp_path FOLDER/uwsgi;
-              scgi_temp_path FOLDER/scgi;
-              server {
-                listen 127.0.0.1:%d ssl;
-                ssl_certificate FOLDER/server.crt;
-                ssl_certificate_key FOLDER/server.key;
-                location / {
-                  proxy_bind %s;
-                  proxy_pass %s;
-                  proxy_set_header Host %s;
-                  proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
-                  proxy_set_header X-Forwarded-Proto $scheme;
-                  proxy_http_version 1.1;
-                  proxy_set_header Upgrade $http_upgrade;
-                  proxy_set_header Connection $http_connection;
-                }
-              }
-            }
-            """;
-
     private final int port;
     private final OsProcess process;
 
@@ -70,7 +39,7 @@ public final class Nginx implements AutoCloseable {
         int port = FreePorts.next(1);
         Path file = Files.writeString(
                 folder.resolve("nginx.conf"),
-                CONFIGURATION.formatted(port, ADDRESS, upstream, host).replace("FOLDER", folder.toString()));
+                configuration(port, ADDRESS, upstream, host).replace("FOLDER", folder.toString()));
         List<String> command = List.of(ServerPrograms.find("nginx"), "-c", file.toString());
         return new Nginx(port, ServerPrograms.listening(command, port, parent.resolve("nginx.log")));
     }
@@ -87,5 +56,38 @@ public final class Nginx implements AutoCloseable {
     @Override
     public void close() {
         process.stop(Duration.ofSeconds(30));
+    }
+
+    private static String configuration(int port, String address, String upstream, String host) {
+        return """
+                daemon off;
+                master_process off;
+                pid FOLDER/nginx.pid;
+                error_log stderr;
+                events {}
+                http {
+                  access_log off;
+                  client_body_temp_path FOLDER/body;
+                  proxy_temp_path FOLDER/proxy;
+                  fastcgi_temp_path FOLDER/fastcgi;
+                  uwsgi_temp_path FOLDER/uwsgi;
+                  scgi_temp_path FOLDER/scgi;
+                  server {
+                    listen 127.0.0.1:%d ssl;
+                    ssl_certificate FOLDER/server.crt;
+                    ssl_certificate_key FOLDER/server.key;
+                    location / {
+                      proxy_bind %s;
+                      proxy_pass %s;
+                      proxy_set_header Host %s;
+                      proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                      proxy_set_header X-Forwarded-Proto $scheme;
+                      proxy_http_version 1.1;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $http_connection;
+                    }
+                  }
+                }
+                """.formatted(port, address, upstream, host);
     }
 }

@@ -117,7 +117,7 @@ final class StolenKeys implements AutoCloseable {
 
     private static Code outcome(Supplier<?> call) {
         try {
-            var unused = call.get();
+            var _ = call.get();
             return Code.OK;
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode();

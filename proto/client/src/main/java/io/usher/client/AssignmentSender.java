@@ -53,7 +53,7 @@ public final class AssignmentSender {
 
     private SharedStream open(Channel channel) {
         SharedStream stream = new SharedStream(channel);
-        var unused = ClientTimer.after(STREAM_AGE.toNanos(), () -> {
+        var _ = ClientTimer.after(STREAM_AGE.toNanos(), () -> {
             streams.remove(channel, stream);
             stream.retire();
         });

@@ -89,17 +89,16 @@ final class Attempts<Q extends Message, A extends Message> {
     private void attempt(int i, Sender<Q, A> sender, CompletableFuture<A> outcome) {
         DepartureProbe probe = new DepartureProbe();
         try {
-            var unused = sender.send(open(servers.get(i)), request, share(i), probe)
-                    .whenComplete((answer, cause) -> {
-                        if (cause == null) {
-                            served(servers.get(i));
-                            outcome.complete(answer);
-                        } else if (cause instanceof StatusRuntimeException status) {
-                            attemptAfter(i, status, probe, sender, outcome);
-                        } else {
-                            outcome.completeExceptionally(cause);
-                        }
-                    });
+            var _ = sender.send(open(servers.get(i)), request, share(i), probe).whenComplete((answer, cause) -> {
+                if (cause == null) {
+                    served(servers.get(i));
+                    outcome.complete(answer);
+                } else if (cause instanceof StatusRuntimeException status) {
+                    attemptAfter(i, status, probe, sender, outcome);
+                } else {
+                    outcome.completeExceptionally(cause);
+                }
+            });
         } catch (RuntimeException e) {
             outcome.completeExceptionally(e);
         }
@@ -120,7 +119,7 @@ final class Attempts<Q extends Message, A extends Message> {
         if (i < servers.size() - 1) {
             attempt(i + 1, sender, outcome);
         } else {
-            var unused = ClientTimer.after(brokers.policy().pause().toNanos(), () -> attempt(0, sender, outcome));
+            var _ = ClientTimer.after(brokers.policy().pause().toNanos(), () -> attempt(0, sender, outcome));
         }
     }
 

@@ -63,7 +63,7 @@ final class BrokerRotation {
             return;
         }
         // As a stage, so that a closed client or a failing interceptor does not fail the call that was served.
-        var unused = CompletableFuture.completedFuture(broker)
+        var _ = CompletableFuture.completedFuture(broker)
                 .thenApply(this::channel)
                 .thenCompose(channel -> FirstMessage.of(BrokerServiceGrpc.getListEndpointsMethod())
                         .send(

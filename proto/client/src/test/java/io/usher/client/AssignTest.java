@@ -141,7 +141,7 @@ class AssignTest {
     void failsAtOnceWhenNoBrokerCanBeReachedOrTheClientIsClosed() throws Exception {
         SiteClient usher = to(start(first));
         var alice = usher.assign(request("alice"));
-        var unused = first.asked.take();
+        var _ = first.asked.take();
         usher.close();
         assertThat(failure(alice).details().openRequest()).isPresent();
 

@@ -67,7 +67,7 @@ final class ExistingSession {
                 .thenComparing(this::isPassedOver)
                 .thenComparing(session -> !isSameResource(session))
                 .thenComparing(session -> session.state() != SessionState.DISCONNECTED)
-                .thenComparing(session -> claim(session, client, now))
+                .thenComparingInt(session -> claim(session, client, now))
                 .thenComparing(this::lastLeftFirst)
                 .thenComparing(Session::id);
         return near.stream().filter(session -> isUsable(session, client)).min(preference);

@@ -122,83 +122,84 @@ public final class AuditWriter {
     }
 
     private void take(Event event) {
-        if (event instanceof Event.SiteChanged e) {
-            take(e.site());
-        } else if (event instanceof Event.BrokerChanged e) {
-            differ("brokers/" + e.broker().id(), before.broker(e.broker().id()), Optional.of(e.broker()));
-        } else if (event instanceof Event.PoolChanged e) {
-            take(e.pool());
-        } else if (event instanceof Event.PoolDeleted e) {
-            differ("pools/" + e.pool(), before.pool(e.pool()), Optional.empty());
-        } else if (event instanceof Event.ResourceChanged e) {
-            differ(
-                    "resources/" + e.resource().id(),
-                    before.resource(e.resource().id()),
-                    Optional.of(e.resource()));
-        } else if (event instanceof Event.ResourceDeleted e) {
-            differ("resources/" + e.resource(), before.resource(e.resource()), Optional.empty());
-        } else if (event instanceof Event.FolderChanged e) {
-            differ("folders/" + e.folder().id(), before.folder(e.folder().id()), Optional.of(e.folder()));
-        } else if (event instanceof Event.FolderDeleted e) {
-            differ("folders/" + e.folder(), before.folder(e.folder()), Optional.empty());
-        } else {
-            takeOther(event);
+        switch (event) {
+            case Event.SiteChanged e -> take(e.site());
+            case Event.BrokerChanged e ->
+                differ("brokers/" + e.broker().id(), before.broker(e.broker().id()), Optional.of(e.broker()));
+            case Event.PoolChanged e -> take(e.pool());
+            case Event.PoolDeleted e -> differ("pools/" + e.pool(), before.pool(e.pool()), Optional.empty());
+            case Event.ResourceChanged e ->
+                differ(
+                        "resources/" + e.resource().id(),
+                        before.resource(e.resource().id()),
+                        Optional.of(e.resource()));
+            case Event.ResourceDeleted e ->
+                differ("resources/" + e.resource(), before.resource(e.resource()), Optional.empty());
+            case Event.FolderChanged e ->
+                differ("folders/" + e.folder().id(), before.folder(e.folder().id()), Optional.of(e.folder()));
+            case Event.FolderDeleted e -> differ("folders/" + e.folder(), before.folder(e.folder()), Optional.empty());
+            default -> takeOther(event);
         }
     }
 
     private void takeOther(Event event) {
-        if (event instanceof Event.ScheduleChanged e) {
-            differ(
-                    "schedules/" + e.schedule().id(),
-                    before.schedule(e.schedule().id()),
-                    Optional.of(e.schedule()));
-        } else if (event instanceof Event.ScheduleDeleted e) {
-            differ("schedules/" + e.schedule(), before.schedule(e.schedule()), Optional.empty());
-        } else if (event instanceof Event.NotificationRuleChanged e) {
-            differ(
-                    "notificationRules/" + e.rule().id(),
-                    before.notifications().rule(e.rule().id()).map(NotificationRule::condition),
-                    Optional.of(e.rule().condition()));
-        } else if (event instanceof Event.NotificationRuleDeleted e) {
-            differ(
-                    "notificationRules/" + e.rule(),
-                    before.notifications().rule(e.rule()).map(NotificationRule::condition),
-                    Optional.empty());
-        } else {
-            takeOfSecurity(event);
+        switch (event) {
+            case Event.ScheduleChanged e ->
+                differ(
+                        "schedules/" + e.schedule().id(),
+                        before.schedule(e.schedule().id()),
+                        Optional.of(e.schedule()));
+            case Event.ScheduleDeleted e ->
+                differ("schedules/" + e.schedule(), before.schedule(e.schedule()), Optional.empty());
+            case Event.NotificationRuleChanged e ->
+                differ(
+                        "notificationRules/" + e.rule().id(),
+                        before.notifications().rule(e.rule().id()).map(NotificationRule::condition),
+                        Optional.of(e.rule().condition()));
+            case Event.NotificationRuleDeleted e ->
+                differ(
+                        "notificationRules/" + e.rule(),
+                        before.notifications().rule(e.rule()).map(NotificationRule::condition),
+                        Optional.empty());
+            default -> takeOfSecurity(event);
         }
     }
 
     private void takeOfSecurity(Event event) {
-        if (event instanceof Event.RoleGranted e) {
-            add("roles/" + e.grant().identity(), "role", "", e.grant().role().name());
-        } else if (event instanceof Event.RoleRevoked e) {
-            add("roles/" + e.grant().identity(), "role", e.grant().role().name(), "");
-        } else if (event instanceof Event.CertificatesRevoked e) {
-            add("certificates/" + e.holder().name(), "revoked", "", e.holder().unit());
-        } else if (event instanceof Event.SecondFactorsChanged e) {
-            add("users/" + e.factors().user(), "secondFactors", "", e.change().name());
-        } else if (event instanceof SignInUnlocked e) {
-            add("users/" + e.user(), "failedAttempts", "", "0");
-        } else if (event instanceof AccountsLinked e && e.added().isEmpty()) {
-            before.security().linkedAccounts().all().stream()
-                    .filter(linked -> e.removed().contains(linked.id()))
-                    .forEach(linked -> add("users/" + linked.user(), "account", "linked", ""));
-        } else if (event instanceof CredentialChanged e) {
-            differ("credentials/" + e.id(), before.roles().credential(e.id().value()), e.credential());
-        } else if (event instanceof Event.JoinTokenChanged e) {
-            take(e.token());
-        } else if (event instanceof Event.JoinTokenRemoved e) {
-            differ(
-                    "joinTokens/" + e.token(),
-                    before.security().joinToken(e.token()).map(JoinToken::settings),
-                    Optional.empty());
-        } else if (event instanceof RotationChanged e) {
-            take(e.rotation());
-        } else if (event instanceof GatewayRemoved e) {
-            add("gateways/" + e.gateway(), "registered", "true", "");
-        } else {
-            takeOfHosts(event);
+        switch (event) {
+            case Event.RoleGranted(var grant) ->
+                add("roles/" + grant.identity(), "role", "", grant.role().name());
+            case Event.RoleRevoked(var grant) ->
+                add("roles/" + grant.identity(), "role", grant.role().name(), "");
+            case Event.CertificatesRevoked e ->
+                add(
+                        "certificates/" + e.holder().name(),
+                        "revoked",
+                        "",
+                        e.holder().unit());
+            case Event.SecondFactorsChanged e ->
+                add(
+                        "users/" + e.factors().user(),
+                        "secondFactors",
+                        "",
+                        e.change().name());
+            case SignInUnlocked e -> add("users/" + e.user(), "failedAttempts", "", "0");
+            case AccountsLinked e
+            when e.added().isEmpty() ->
+                before.security().linkedAccounts().all().stream()
+                        .filter(linked -> e.removed().contains(linked.id()))
+                        .forEach(linked -> add("users/" + linked.user(), "account", "linked", ""));
+            case CredentialChanged e ->
+                differ("credentials/" + e.id(), before.roles().credential(e.id().value()), e.credential());
+            case Event.JoinTokenChanged e -> take(e.token());
+            case Event.JoinTokenRemoved e ->
+                differ(
+                        "joinTokens/" + e.token(),
+                        before.security().joinToken(e.token()).map(JoinToken::settings),
+                        Optional.empty());
+            case RotationChanged e -> take(e.rotation());
+            case GatewayRemoved e -> add("gateways/" + e.gateway(), "registered", "true", "");
+            default -> takeOfHosts(event);
         }
     }
 

@@ -107,24 +107,16 @@ final class ProvisionalView implements Draft {
     }
 
     private void apply(Event event) {
-        if (event instanceof Event.SiteChanged e) {
-            site = Optional.of(e.site());
-        } else if (event instanceof Event.PoolChanged e) {
-            pools.put(e.pool());
-        } else if (event instanceof Event.PoolDeleted e) {
-            pools.remove(e.pool());
-        } else if (event instanceof Event.ResourceChanged e) {
-            resources.put(e.resource());
-        } else if (event instanceof Event.ResourceDeleted e) {
-            resources.remove(e.resource());
-        } else if (event instanceof Event.FolderChanged e) {
-            folders.put(e.folder());
-        } else if (event instanceof Event.FolderDeleted e) {
-            folders.remove(e.folder());
-        } else if (event instanceof Event.HostChanged e) {
-            hosts.put(e.host());
-        } else {
-            applyOther(event);
+        switch (event) {
+            case Event.SiteChanged e -> site = Optional.of(e.site());
+            case Event.PoolChanged e -> pools.put(e.pool());
+            case Event.PoolDeleted e -> pools.remove(e.pool());
+            case Event.ResourceChanged e -> resources.put(e.resource());
+            case Event.ResourceDeleted e -> resources.remove(e.resource());
+            case Event.FolderChanged e -> folders.put(e.folder());
+            case Event.FolderDeleted e -> folders.remove(e.folder());
+            case Event.HostChanged e -> hosts.put(e.host());
+            default -> applyOther(event);
         }
     }
 

@@ -36,20 +36,14 @@ public final class CanonicalEncoder {
     }
 
     public void write(Object value) {
-        if (value instanceof String text) {
-            writeText('s', text);
-        } else if (value instanceof Long number) {
-            writeNumber('n', number);
-        } else if (value instanceof Integer number) {
-            writeNumber('n', number);
-        } else if (value instanceof Boolean truth) {
-            writeNumber('b', truth ? 1 : 0);
-        } else if (value instanceof Enum<?> constant) {
-            writeText('e', constant.name());
-        } else if (value instanceof Duration duration) {
-            writeNumber('d', duration.toNanos());
-        } else {
-            writeComposite(value);
+        switch (value) {
+            case String text -> writeText('s', text);
+            case Long number -> writeNumber('n', number);
+            case Integer number -> writeNumber('n', number);
+            case Boolean truth -> writeNumber('b', truth ? 1 : 0);
+            case Enum<?> constant -> writeText('e', constant.name());
+            case Duration duration -> writeNumber('d', duration.toNanos());
+            default -> writeComposite(value);
         }
     }
 
@@ -60,23 +54,24 @@ public final class CanonicalEncoder {
     }
 
     private void writeComposite(Object value) {
-        if (value instanceof Optional<?> optional) {
-            writeNumber('o', optional.isPresent() ? 1 : 0);
-            optional.ifPresent(this::write);
-        } else if (value instanceof OptionalInt optional) {
-            writeNumber('o', optional.isPresent() ? 1 : 0);
-            optional.ifPresent(this::write);
-        } else if (value instanceof List<?> list) {
-            writeNumber('l', list.size());
-            for (Object element : list) {
-                write(element);
+        switch (value) {
+            case Optional<?> optional -> {
+                writeNumber('o', optional.isPresent() ? 1 : 0);
+                optional.ifPresent(this::write);
             }
-        } else if (value instanceof Session session) {
-            writeRecord(session.getClass(), session.parts());
-        } else if (value instanceof Record composite) {
-            writeRecord(composite.getClass(), composite);
-        } else {
-            throw new IllegalStateException("no canonical form for " + value.getClass());
+            case OptionalInt optional -> {
+                writeNumber('o', optional.isPresent() ? 1 : 0);
+                optional.ifPresent(this::write);
+            }
+            case List<?> list -> {
+                writeNumber('l', list.size());
+                for (Object element : list) {
+                    write(element);
+                }
+            }
+            case Session session -> writeRecord(session.getClass(), session.parts());
+            case Record composite -> writeRecord(composite.getClass(), composite);
+            default -> throw new IllegalStateException("no canonical form for " + value.getClass());
         }
     }
 

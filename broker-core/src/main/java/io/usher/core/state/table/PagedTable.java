@@ -56,10 +56,8 @@ public final class PagedTable<K extends Comparable<? super K>, R> {
                 return size;
             }
 
-            /**
-             * Copies whole pages: a snapshot pauses the broker for this, and runs too rarely for the JIT to compile a
-             * loop.
-             */
+            // Copies whole pages: a snapshot pauses the broker for this, and runs too rarely for the JIT to compile
+            // a loop.
             @Override
             public Object[] toArray() {
                 Object[] rows = new Object[size];

@@ -38,7 +38,7 @@ final class AgentLoop implements Executor {
     /** Runs a task on the loop after a while. */
     void later(Runnable task, Duration wait) {
         try {
-            var unused = threads.loop().schedule(() -> guarded(task), wait.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = threads.loop().schedule(() -> guarded(task), wait.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.debug("the agent has stopped", e);
         }

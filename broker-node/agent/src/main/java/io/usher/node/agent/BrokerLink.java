@@ -61,7 +61,7 @@ final class BrokerLink {
 
     /** Sends an answer when it is ready. Only this stream knows its question, so it is dropped with the stream. */
     void answerWith(CompletionStage<ConnectRequest.Answer> answer) {
-        var unused = answer.thenAcceptAsync(
+        var _ = answer.thenAcceptAsync(
                 ready -> send(ConnectRequest.newBuilder().setAnswer(ready).build()), loop);
     }
 

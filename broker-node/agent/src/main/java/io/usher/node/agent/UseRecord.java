@@ -107,7 +107,7 @@ final class UseRecord {
     private static HostMemory read(Path file) {
         try {
             HostMemory found = HostMemory.parseFrom(Files.readAllBytes(file));
-            var unused = found.getUsedIn().isEmpty() ? LogPosition.NONE : LogPosition.parse(found.getUsedIn());
+            var _ = found.getUsedIn().isEmpty() ? LogPosition.NONE : LogPosition.parse(found.getUsedIn());
             return found;
         } catch (NoSuchFileException e) {
             return HostMemory.getDefaultInstance();

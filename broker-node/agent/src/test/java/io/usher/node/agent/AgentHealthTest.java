@@ -102,7 +102,7 @@ class AgentHealthTest {
 
     @Test
     void aUserReturnsToHerDesktopDespiteAMissingMount() {
-        var unused = logOn();
+        var _ = logOn();
         fixture.sessions.arrive(new UserName("alice"));
         loseTheMount();
 
@@ -121,7 +121,7 @@ class AgentHealthTest {
         fixture.answerRedemptions(FakeBroker.entryFor("alice").toBuilder()
                 .setDeletesFiles(deletesFiles)
                 .build());
-        var unused = isTab ? logOnFromPortal() : logOn();
+        var _ = isTab ? logOnFromPortal() : logOn();
         fixture.sessions.arrive(new UserName("alice"));
         awaitObservations();
         fixture.sleep(Duration.ofSeconds(5));
@@ -141,7 +141,7 @@ class AgentHealthTest {
 
     @Test
     void admitsNoSecondClientToADesktopThatOutlivedItsSessionManager() throws SessionSourceException {
-        var unused = logOn();
+        var _ = logOn();
         fixture.sessions.arrive(new UserName("alice"));
         fixture.xrdpStatus = new XrdpStatus(
                 Set.of(), true, Map.of(fixture.sessions.keys().get(0), 10), Map.of(), Map.of(), Map.of());

@@ -174,7 +174,7 @@ class AgentRegisteredAnewTest {
         return Stream.of(fixture.broker, fixture.other)
                 .flatMap(broker -> broker.heard(MessageCase.INVENTORY).stream())
                 .map(ConnectRequest::getInventory)
-                .sorted(Comparator.comparing(ConnectRequest.Inventory::getEpoch))
+                .sorted(Comparator.comparingLong(ConnectRequest.Inventory::getEpoch))
                 .toList();
     }
 }

@@ -210,7 +210,7 @@ class AgentTest {
         first.answersPings = false;
         first.answersInventories = false;
         first.redeemResult = Optional.of(FakeBroker.refusal("NO_PRIMARY"));
-        var unused = fixture.knock(AgentFixture.ticket(100));
+        var _ = fixture.knock(AgentFixture.ticket(100));
 
         await().untilAsserted(() -> assertThat(fixture.status().broker()).contains(next.name()));
     }

@@ -93,13 +93,12 @@ public final class CertificateRenewal {
     }
 
     private void repeatAfter(Duration pause, ScheduledExecutorService thread) {
-        var unused = thread.schedule(() -> repeatAfter(tryOnce(), thread), pause.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = thread.schedule(() -> repeatAfter(tryOnce(), thread), pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Runs a task every hour for as long as the process lives. */
     public static void hourly(String threadName, Runnable task) {
-        var unused =
-                DaemonThreads.timer(threadName).scheduleWithFixedDelay(task, 0, PAUSE.toSeconds(), TimeUnit.SECONDS);
+        var _ = DaemonThreads.timer(threadName).scheduleWithFixedDelay(task, 0, PAUSE.toSeconds(), TimeUnit.SECONDS);
     }
 
     /**

@@ -108,7 +108,7 @@ public record MachineEnrollment(JoinTokenText token, TlsDirectory directory) {
                     .intercept(SiteHeader.naming(token.site()))
                     .build();
             try {
-                var unused = RoleServiceGrpc.newBlockingStub(channel)
+                var _ = RoleServiceGrpc.newBlockingStub(channel)
                         .withDeadlineAfter(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
                         .getCaller(GetCallerRequest.getDefaultInstance());
                 return false;

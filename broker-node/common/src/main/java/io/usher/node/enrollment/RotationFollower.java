@@ -78,7 +78,7 @@ public final class RotationFollower {
     }
 
     private void repeatAfter(Duration pause, ScheduledExecutorService thread) {
-        var unused = thread.schedule(() -> repeatAfter(tryOnce(), thread), pause.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = thread.schedule(() -> repeatAfter(tryOnce(), thread), pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.reader.UnicodeReader;
@@ -30,7 +31,7 @@ public final class SavedText {
      * @throws IOException when it cannot be read
      */
     public static String read(Path file) throws IOException {
-        try (InputStream stream = InputFile.open(file)) {
+        try (InputStream stream = Files.newInputStream(file)) {
             return read(stream, USUAL_MEBIBYTES);
         }
     }

@@ -2,6 +2,7 @@ package io.usher.node.files;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -19,7 +20,7 @@ public final class SecretFile {
     public static String read(Path file) throws IOException {
         List<String> lines;
         byte[] bytes;
-        try (InputStream in = InputFile.open(file)) {
+        try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(MAX_BYTES + 1);
             lines = SavedText.decode(bytes)
                     .lines()

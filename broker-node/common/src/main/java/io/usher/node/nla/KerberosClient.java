@@ -6,11 +6,10 @@ import io.usher.node.nla.NlaException.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -73,8 +72,8 @@ final class KerberosClient {
                 .getServer()
                 .getRealm();
         try {
-            return Subject.doAs(subject, (PrivilegedExceptionAction<Kerberos>) () -> new Kerberos(service, realm));
-        } catch (PrivilegedActionException e) {
+            return Subject.callAs(subject, () -> new Kerberos(service, realm));
+        } catch (CompletionException e) {
             throw new UnavailableException("the KDC has no ticket for " + service + ": " + rootMessage(e));
         }
     }

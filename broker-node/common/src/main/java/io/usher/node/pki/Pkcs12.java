@@ -54,7 +54,7 @@ public final class Pkcs12 {
 
     /** Empty if the password is wrong. */
     private static Optional<String> open(Path name, byte[] file, String password) throws GeneralSecurityException {
-        // JDK 17 takes only printable ASCII in a password.
+        // For the legacy ciphers, the JDK takes only printable ASCII in a password.
         boolean isAscii = password.matches("[ -~]*");
         KeyStore store =
                 isAscii ? KeyStore.getInstance("PKCS12") : KeyStore.getInstance("PKCS12", new BouncyCastleProvider());

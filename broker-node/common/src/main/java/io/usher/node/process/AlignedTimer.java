@@ -30,7 +30,7 @@ public final class AlignedTimer {
      */
     public static Future<?> repeat(ScheduledExecutorService threads, Duration interval, Runnable task) {
         AlignedTimer timer = new AlignedTimer(threads, interval, task);
-        var unused = threads.schedule(timer::run, 0, TimeUnit.NANOSECONDS);
+        var _ = threads.schedule(timer::run, 0, TimeUnit.NANOSECONDS);
         return timer.end;
     }
 
@@ -39,7 +39,7 @@ public final class AlignedTimer {
             task.run();
             long rest = intervalNanos - Math.floorMod(System.nanoTime(), intervalNanos);
             // A stopped executor rejects the task, which ends the repetition.
-            var unused = threads.schedule(this::run, rest, TimeUnit.NANOSECONDS);
+            var _ = threads.schedule(this::run, rest, TimeUnit.NANOSECONDS);
         }
     }
 }

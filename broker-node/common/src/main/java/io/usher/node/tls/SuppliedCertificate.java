@@ -1,6 +1,5 @@
 package io.usher.node.tls;
 
-import io.usher.node.files.InputFile;
 import io.usher.node.pki.PemContents;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Pkcs12;
@@ -150,7 +149,7 @@ public record SuppliedCertificate(
         if (Files.isDirectory(file)) {
             throw new GeneralSecurityException(file + " is a directory; name the file in it");
         }
-        try (InputStream in = InputFile.open(file)) {
+        try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(ServerCertificate.MAX_FILE_BYTES + 1);
             if (bytes.length > ServerCertificate.MAX_FILE_BYTES) {
                 throw new GeneralSecurityException(file + " is larger than 1 MiB, so it is no certificate or key");

@@ -84,7 +84,7 @@ final class WatchedFiles<M> {
     }
 
     private void lookSoon() {
-        var unused = THREAD.schedule(this::lookAgain, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = THREAD.schedule(this::lookAgain, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void lookAgain() {

@@ -40,6 +40,6 @@ public final class InProcessLink implements AutoCloseable {
 
     @Override
     public void close() {
-        var unused = thread.shutdownGracefully();
+        var _ = thread.shutdownGracefully();
     }
 }

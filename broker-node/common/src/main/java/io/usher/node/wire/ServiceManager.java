@@ -92,7 +92,7 @@ public final class ServiceManager {
                     .close()
                     .sync();
         } finally {
-            var unused = thread.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            var _ = thread.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         }
     }
 

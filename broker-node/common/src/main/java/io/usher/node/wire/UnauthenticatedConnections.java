@@ -132,7 +132,7 @@ public final class UnauthenticatedConnections {
         });
         oldest.ifPresent(excess -> {
             // The result is reported to the listener above.
-            var unused = excess.channel.close();
+            var _ = excess.channel.close();
         });
     }
 

@@ -34,7 +34,7 @@ class SavedTextTest {
 
     @ParameterizedTest
     @CsvSource({"UTF-16LE", "UTF-16BE"})
-    void isUtf8WithoutOne(String charset) throws IOException {
+    void isUtf8WithoutOne(Charset charset) throws IOException {
         assertThat(SavedText.decode(TEXT.getBytes(StandardCharsets.UTF_8))).isEqualTo(TEXT);
         assertThatThrownBy(() -> SavedText.decode(TEXT.getBytes(charset)))
                 .hasMessageEndingWith("UTF-16 without a byte order mark; save it as UTF-8");
@@ -55,7 +55,6 @@ class SavedTextTest {
                         + " or ANSI; save it as UTF-8");
     }
 
-    /** Java 21, which Debian 13 has, seeks in a file to read it in one piece. */
     @Test
     @Timeout(30)
     void isReadFromAPipe(@TempDir Path directory) throws Exception {

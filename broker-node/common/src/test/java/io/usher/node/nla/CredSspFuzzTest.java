@@ -25,7 +25,7 @@ class CredSspFuzzTest extends FuzzTarget {
         HostMessages messages = new HostMessages();
         ByteString bytes = ByteString.copyFrom(input);
         try {
-            var unused = messages.add(bytes.substring(0, input.length / 2));
+            var _ = messages.add(bytes.substring(0, input.length / 2));
             Optional<TsRequest> message = messages.add(bytes.substring(input.length / 2));
             if (message.isPresent()) {
                 assertThat(TsRequest.parse(message.get().encode())).isEqualTo(message.get());

@@ -35,7 +35,7 @@ class AlignedTimerTest {
 
     @Test
     void runsAtOnceAndThenAtTheNextMultipleOfItsInterval() {
-        var unused = AlignedTimer.repeat(threads, INTERVAL, () -> runs++);
+        var _ = AlignedTimer.repeat(threads, INTERVAL, () -> runs++);
         assertThat(planned.element().at() - System.nanoTime()).isNotPositive();
         long multiple = (Math.floorDiv(System.nanoTime(), INTERVAL.toNanos()) + 1) * INTERVAL.toNanos();
 

@@ -60,7 +60,7 @@ class RevocationsTest {
         Authority ours = authority("ca", Instant.now());
         X509Certificate alice = issue(ours, "alice");
         X509Certificate bob = issue(ours, "bob");
-        byte[] unused = list("ca", alice);
+        var _ = list("ca", alice);
 
         Revocations revocations = read(list("ca", bob, alice), ours);
 

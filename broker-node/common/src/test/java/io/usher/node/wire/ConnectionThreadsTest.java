@@ -50,7 +50,7 @@ class ConnectionThreadsTest {
     @Test
     void letsBrokersTalkWhileEveryThreadOfTheClientsIsBusy() throws IOException {
         CompletableFuture<Void> stormEnds = new CompletableFuture<>();
-        var unused = stormEnds.completeOnTimeout(null, 15, TimeUnit.SECONDS);
+        var _ = stormEnds.completeOnTimeout(null, 15, TimeUnit.SECONDS);
         // The threads take turns, so the first one comes again when all have had theirs.
         Set<Executor> busy = new HashSet<>();
         for (Executor next = ConnectionThreads.timer(); busy.add(next); next = ConnectionThreads.timer()) {
@@ -77,7 +77,7 @@ class ConnectionThreadsTest {
         ConnectionThreads.reachPeer(connection, Duration.ofSeconds(1));
         ManagedChannel channel = connection.build();
         try {
-            var unused = HealthGrpc.newBlockingStub(channel)
+            var _ = HealthGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(10, TimeUnit.SECONDS)
                     .check(HealthCheckRequest.getDefaultInstance());
         } finally {

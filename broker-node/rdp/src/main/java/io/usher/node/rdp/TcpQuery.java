@@ -57,7 +57,7 @@ public final class TcpQuery {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         try {
             AsynchronousSocketChannel channel = AsynchronousSocketChannel.open();
-            var unused = answer.whenComplete((found, failure) -> close(channel));
+            var _ = answer.whenComplete((found, failure) -> close(channel));
             channel.connect(
                     address,
                     answer,

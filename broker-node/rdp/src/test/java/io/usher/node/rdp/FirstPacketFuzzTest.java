@@ -24,7 +24,7 @@ class FirstPacketFuzzTest extends FuzzTarget {
 
     @Override
     protected boolean accepts(byte[] input) {
-        var unused = HostAnswer.isWithoutTls(Unpooled.wrappedBuffer(input));
+        var _ = HostAnswer.isWithoutTls(Unpooled.wrappedBuffer(input));
         FirstPacketParsing parsing = FirstPacketParser.parse(Unpooled.wrappedBuffer(input));
         if (parsing instanceof FirstPacketParsing.Incomplete) {
             assertThat(input.length).isLessThan(FirstPacketParser.MAXIMUM_BYTES);

@@ -100,7 +100,7 @@ final class RecordWriter implements AutoCloseable {
                 due.set(false);
                 run(step);
             };
-            var unused = thread.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = thread.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 

@@ -80,7 +80,7 @@ public record BackupDirectory(Path path, SiteId site, String broker, long reserv
             }
         }
         found.sort(Comparator.comparing(StoredBackup::file).reversed());
-        return found;
+        return List.copyOf(found);
     }
 
     private static Optional<Instant> time(String text) {

@@ -71,7 +71,7 @@ record BrokerThreads(
                 LOG.error("a periodic task failed and will run again", e);
             }
         };
-        var unused = AlignedTimer.repeat(timer, interval, guarded);
+        var _ = AlignedTimer.repeat(timer, interval, guarded);
     }
 
     private static ThreadPoolExecutor pool(int threads, int waiting, String name) {

@@ -43,7 +43,7 @@ public final class SiteKeyFiles {
                 }
                 keys.add(new SiteKey(Files.readAllBytes(file)));
             }
-            return keys;
+            return List.copyOf(keys);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the keys in " + directory, e);
         }

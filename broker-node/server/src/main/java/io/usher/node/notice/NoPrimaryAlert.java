@@ -80,7 +80,7 @@ public final class NoPrimaryAlert {
     private void tell(NotificationMessages.Message message, boolean isOver) {
         busy.set(true);
         pausedUntil = Optional.of(nanoTime.getAsLong() + PAUSE.toNanos());
-        var unused = CompletableFuture.supplyAsync(() -> outside.receiver().tell(message), outside.threads())
+        var _ = CompletableFuture.supplyAsync(() -> outside.receiver().tell(message), outside.threads())
                 .whenComplete((problem, failure) -> {
                     if (failure != null) {
                         LOG.warn("notification {} was not delivered", message.id(), failure);

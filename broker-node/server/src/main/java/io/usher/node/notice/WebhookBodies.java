@@ -16,18 +16,12 @@ final class WebhookBodies {
     /** The limit of Discord. Those of the others are higher. */
     private static final int MAX_TEXT = 2_000;
 
-    /** Unlike a TextBlock, a TextRun is not read as Markdown. */
-    private static final String ADAPTIVE_CARD = """
-            {"type": "message", "attachments": [{"contentType": "application/vnd.microsoft.card.adaptive", "content":
-              {"type": "AdaptiveCard", "version": "1.2", "body":
-                [{"type": "RichTextBlock", "inlines": [{"type": "TextRun", "text": %s}]}]}}]}""";
-
     private WebhookBodies() {}
 
     static String of(Message message, Format format) {
         return switch (format) {
             case USHER -> message.json();
-            case TEAMS -> ADAPTIVE_CARD.formatted(quoted(message.text()));
+            case TEAMS -> adaptiveCard(quoted(message.text()));
             // Google Chat has no escape for mentions and links, which are in angle brackets.
             case GOOGLE_CHAT -> "{\"text\": " + quoted(message.text().replace("<", "< ")) + "}";
             case DISCORD -> "{\"content\": " + quoted(message.text()) + ", \"allowed_mentions\": {\"parse\": []}}";
@@ -52,5 +46,15 @@ final class WebhookBodies {
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a text could not be written as JSON", e);
         }
+    }
+
+    /** Unlike a TextBlock, a TextRun is not read as Markdown. */
+    private static String adaptiveCard(String quotedText) {
+        return """
+                {"type": "message", "attachments": [
+                  {"contentType": "application/vnd.microsoft.card.adaptive", "content":
+                    {"type": "AdaptiveCard", "version": "1.2", "body":
+                      [{"type": "RichTextBlock", "inlines": [{"type": "TextRun", "text": %s}]}]}}]}
+                """.formatted(quotedText);
     }
 }

@@ -57,7 +57,7 @@ public final class GrpcForwarder implements PrimaryCalls.Forwarder {
         CompletableFuture<A> passed = GrpcPeerLink.stage(answer).toCompletableFuture();
         follow(target.get(), passed, GRACE_CHECKS);
         // A cancelled call needs no answer.
-        var unused = passed.whenComplete((done, failure) -> answer.cancel(true));
+        var _ = passed.whenComplete((done, failure) -> answer.cancel(true));
         return passed;
     }
 

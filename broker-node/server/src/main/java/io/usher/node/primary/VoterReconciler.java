@@ -132,7 +132,7 @@ public final class VoterReconciler {
                         .filter(own -> silence.compareTo(own.standby().timeout()) >= 0)
                         .isPresent())
                 .min(disabledLast
-                        .thenComparing(
+                        .thenComparingInt(
                                 id -> -LeaderPreference.settings(view, id).priority())
                         .thenComparing(Comparator.naturalOrder()))
                 .map(standby -> new StandIn(absent, standby, silence));

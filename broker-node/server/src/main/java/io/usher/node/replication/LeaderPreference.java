@@ -19,7 +19,7 @@ public final class LeaderPreference {
         return members.voters().stream()
                 .map(Peer::id)
                 .sorted(ableFirst
-                        .thenComparing(id -> -settings(view, id).priority())
+                        .thenComparingInt(id -> -settings(view, id).priority())
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
     }

@@ -97,7 +97,7 @@ class AccessMatrixTest {
             HOLDERS.put(holder, issue(authority, holder, Purpose.CLIENT));
         }
         HOLDERS.put(WITHOUT_ROLE, issue(authority, WITHOUT_ROLE, Purpose.CLIENT));
-        var unused = issue(authority, BROKER, Purpose.SERVER);
+        var _ = issue(authority, BROKER, Purpose.SERVER);
         for (Role role : EnumSet.complementOf(EnumSet.of(Role.AGENT, Role.PORTAL))) {
             PROGRAMS.put(
                     role, issue(authority, ProgramCertificate.holder("program-" + PROGRAMS.size()), Purpose.CLIENT));

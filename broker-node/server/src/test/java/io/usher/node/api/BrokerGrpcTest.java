@@ -117,7 +117,7 @@ class BrokerGrpcTest {
         passed.hasDied = false;
         api.forwarder = passed;
 
-        var unused = api.brokers()
+        var _ = api.brokers()
                 .updateBroker(UpdateBrokerRequest.newBuilder()
                         .setBroker(Broker.newBuilder().setName("brokers/b3").setStandby(true))
                         .setUpdateMask(FieldMask.newBuilder().addPaths("standby"))

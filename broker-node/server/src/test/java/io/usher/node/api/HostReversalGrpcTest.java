@@ -149,7 +149,7 @@ class HostReversalGrpcTest {
 
     /** Under one request id for each change, as by a client that repeats its request. */
     private void revert(String position) {
-        var unused = AuditServiceGrpc.newBlockingStub(api.channel)
+        var _ = AuditServiceGrpc.newBlockingStub(api.channel)
                 .revertChange(RevertChangeRequest.newBuilder()
                         .setPosition(position)
                         .setRequestId("request-" + position)

@@ -82,7 +82,7 @@ class HostileClientTest {
     /** Those who are there, and those who come. */
     private void othersAreServed() {
         for (ManagedChannel channel : List.of(other, channel())) {
-            HealthCheckResponse unused = HealthGrpc.newBlockingStub(channel)
+            var _ = HealthGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(10, TimeUnit.SECONDS)
                     .check(HealthCheckRequest.getDefaultInstance());
         }

@@ -116,12 +116,12 @@ class OldRoleTableTest {
     }
 
     private static void list(RoleServiceBlockingStub caller) {
-        var unused = caller.withDeadlineAfter(20, TimeUnit.SECONDS)
+        var _ = caller.withDeadlineAfter(20, TimeUnit.SECONDS)
                 .listRoleGrants(ListRoleGrantsRequest.getDefaultInstance());
     }
 
     private static void grant(RoleServiceBlockingStub caller) {
-        var unused = caller.withDeadlineAfter(20, TimeUnit.SECONDS)
+        var _ = caller.withDeadlineAfter(20, TimeUnit.SECONDS)
                 .grantRole(GrantRoleRequest.newBuilder()
                         .setIdentity("cn:bob")
                         .setRole(io.usher.proto.v1.Role.ROLE_AUDITOR)

@@ -170,7 +170,7 @@ class PoolGrpcTest {
                         .setPool(Pool.newBuilder()
                                 .setDescription("x".repeat(513))
                                 .setMethodValue(99)
-                                .addCountersValue(0)
+                                .addCounters(Counter.COUNTER_UNSPECIFIED)
                                 .setCounterWeights(CounterWeights.newBuilder().setCpu(1001))
                                 .addCustomCounters(CustomCounter.newBuilder().setName("disk"))
                                 .addCustomCounters(CustomCounter.newBuilder().setName("disk"))

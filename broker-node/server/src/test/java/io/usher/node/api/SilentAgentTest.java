@@ -78,7 +78,7 @@ class SilentAgentTest {
         StreamObserver<ConnectRequest> agent = AgentServiceGrpc.newStub(channel).connect(ofAgent);
         agent.onNext(FakeAgent.registration("h2", "pools/office", "instance"));
         End ofSilent = new End();
-        var unused = AgentServiceGrpc.newStub(channel).connect(ofSilent);
+        var _ = AgentServiceGrpc.newStub(channel).connect(ofSilent);
 
         // The agent came first, so its time is over, too.
         assertThat(ofSilent).succeedsWithin(Duration.ofSeconds(10)).asString().contains("INVALID_ARGUMENT");

@@ -323,7 +323,7 @@ class TokenDoorTest {
     private static void listPools(Channel channel, String token) {
         Metadata headers = new Metadata();
         headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
-        ListPoolsResponse unused = PoolServiceGrpc.newBlockingStub(
+        var _ = PoolServiceGrpc.newBlockingStub(
                         ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers)))
                 .listPools(ListPoolsRequest.getDefaultInstance());
     }

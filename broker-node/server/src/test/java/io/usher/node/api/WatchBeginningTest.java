@@ -33,7 +33,7 @@ class WatchBeginningTest {
 
         Iterator<WatchSessionsResponse> watch = api.sessions().watchSessions(WatchSessionsRequest.getDefaultInstance());
         api.feed.publish(new FeedEntry(alice.position().index(), alice.time(), alice.events()));
-        Outcome unused = assign("bob");
+        var _ = assign("bob");
 
         assertThat(user(watch.next())).isEqualTo("alice");
         assertThat(watch.next().getEventsCount()).as("ends the list").isZero();

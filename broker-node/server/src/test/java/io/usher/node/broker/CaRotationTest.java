@@ -54,7 +54,7 @@ class CaRotationTest {
         }
 
         void ask() {
-            var unused = stub().followRotation(FollowRotationRequest.getDefaultInstance());
+            var _ = stub().followRotation(FollowRotationRequest.getDefaultInstance());
         }
 
         void follow() {
@@ -87,7 +87,7 @@ class CaRotationTest {
             List.of(alice, host, stranger, promoted).forEach(Client::ask);
             List.of(alice, host).forEach(Client::follow);
 
-            var unused = alice.stub().startRotation(StartRotationRequest.getDefaultInstance());
+            var _ = alice.stub().startRotation(StartRotationRequest.getDefaultInstance());
 
             await().atMost(TIMEOUT).until(() -> alice.followAndLook().getRenewedCount() == 1);
             assertThat(alice.followAndLook().getWaitingList())

@@ -33,29 +33,6 @@ final class ConsoleContract {
     private static final List<String> READERS = List.of("admin", "operator", "auditor");
     private static final int MAX_LINE = 120;
 
-    private static final String TEMPLATE = """
-            // Generated from the protos and the access table for the calls that the other scripts name. Do not edit:
-            // run ConsoleContractTest with -Dusher.transcripts=rewrite.
-
-            // The fields of each request that reads.
-            export const CALLS = {
-            %s};
-
-            // Who may make the calls that not every reader may. Brokers decide; the page hides what they would refuse.
-            export const ROLES = {
-            %s};
-
-            // The fields of each message and what they become: text, number, flag, time (milliseconds since 1970) and
-            // span (seconds), both null where they are not set, or another message. Those with [] are repeated. Bytes
-            // are text, in Base64. Maps are left out.
-            export const MESSAGES = {
-            %s};
-
-            // The declarations of the settings that have a label, with the name of the option and the field's comment.
-            export const SETTINGS = {
-            %s};
-            """;
-
     private ConsoleContract() {}
 
     /** The text of the file, given the lines of the access table: a call, then the roles that may make it. */
@@ -79,7 +56,7 @@ final class ConsoleContract {
         }
         String messages =
                 messages().values().stream().map(ConsoleContract::entry).collect(joining());
-        return TEMPLATE.formatted(
+        return script(
                 requests,
                 roles,
                 messages,
@@ -202,5 +179,30 @@ final class ConsoleContract {
 
     private static String quoted(String text) {
         return '"' + text + '"';
+    }
+
+    private static String script(CharSequence calls, CharSequence roles, CharSequence messages, CharSequence settings) {
+        return """
+                // Generated from the protos and the access table for the calls that the other scripts name. Do not edit:
+                // run ConsoleContractTest with -Dusher.transcripts=rewrite.
+
+                // The fields of each request that reads.
+                export const CALLS = {
+                %s};
+
+                // Who may make the calls that not every reader may. Brokers decide; the page hides what they would refuse.
+                export const ROLES = {
+                %s};
+
+                // The fields of each message and what they become: text, number, flag, time (milliseconds since 1970) and
+                // span (seconds), both null where they are not set, or another message. Those with [] are repeated. Bytes
+                // are text, in Base64. Maps are left out.
+                export const MESSAGES = {
+                %s};
+
+                // The declarations of the settings that have a label, with the name of the option and the field's comment.
+                export const SETTINGS = {
+                %s};
+                """.formatted(calls, roles, messages, settings);
     }
 }

@@ -150,7 +150,7 @@ class SuspendedPrimaryTest {
 
         @Override
         public void execute(Runnable task) {
-            var unused = super.schedule(task, 0, TimeUnit.SECONDS);
+            var _ = super.schedule(task, 0, TimeUnit.SECONDS);
         }
 
         void tick() {

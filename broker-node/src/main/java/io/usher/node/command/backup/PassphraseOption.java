@@ -52,7 +52,7 @@ public final class PassphraseOption {
         if (!archive.hasKeys()) {
             return Optional.empty();
         }
-        var unused = archive.encryptedKeys();
+        var _ = archive.encryptedKeys();
         return Optional.of("The backup includes the site's keys. Add " + NAME + " to check the passphrase.");
     }
 

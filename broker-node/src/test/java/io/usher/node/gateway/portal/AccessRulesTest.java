@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AccessRulesTest {
-    private enum Reason {
+    enum Reason {
         RULE("An access rule denies the user, or the helper loses the role"),
         SECOND_FACTOR("A second factor becomes required"),
         DISABLED_ACCOUNT("The account is disabled in the directory"),

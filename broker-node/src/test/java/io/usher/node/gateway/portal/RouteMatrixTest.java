@@ -76,7 +76,7 @@ class RouteMatrixTest {
     }
 
     /** @param sample the request line, and for the console a body */
-    private record Row(String route, List<String> results, String sizes, String time, List<String> sample) {
+    record Row(String route, List<String> results, String sizes, String time, List<String> sample) {
         String line() {
             return sample.isEmpty() ? route : sample.get(0);
         }

@@ -142,7 +142,7 @@ public final class OidcClient {
     /** Fetches what every sign-in needs. Returns what is wrong, also if the provider has last rejected this client. */
     public Optional<String> problem() {
         try {
-            var unused = asking(provider::fetchKeys);
+            var _ = asking(provider::fetchKeys);
         } catch (TokenException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }

@@ -53,7 +53,7 @@ public final class OidcTokens implements AutoCloseable {
         OidcTokens tokens = new OidcTokens(settings, new Provider(settings, Provider.TIME, proxy), clock);
         tokens.isUnderWay.set(true);
         // Exceptions of the task are logged there.
-        var unused = tokens.thread.scheduleWithFixedDelay(tokens::fetch, 0, REFRESH_SECONDS, TimeUnit.SECONDS);
+        var _ = tokens.thread.scheduleWithFixedDelay(tokens::fetch, 0, REFRESH_SECONDS, TimeUnit.SECONDS);
         return tokens;
     }
 

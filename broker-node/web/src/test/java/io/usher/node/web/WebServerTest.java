@@ -104,7 +104,7 @@ class WebServerTest {
     @Test
     void letsAHandlerTakeLongerThanTheTimeoutsAndThenClosesTheIdleConnection() throws Exception {
         Socket client = connect(open(Optional.empty(), SHORT, SHORT, request -> {
-            var unused = WebServer.eventLoop(request)
+            var _ = WebServer.eventLoop(request)
                     .schedule(() -> OK.handle(request), 2 * SHORT.toMillis(), TimeUnit.MILLISECONDS);
         }));
 

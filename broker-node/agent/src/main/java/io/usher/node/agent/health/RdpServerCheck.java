@@ -26,7 +26,7 @@ public final class RdpServerCheck {
         try (Socket socket = HostNames.connect(server.host(), server.port(), HealthCheck.TIMEOUT, Socket::new)) {
             socket.setSoTimeout(Math.toIntExact(HealthCheck.TIMEOUT.toMillis()));
             verifier.verify(socket);
-            var unused = HostHandshake.negotiate(socket);
+            var _ = HostHandshake.negotiate(socket);
             return CheckResult.passed("responds at " + server);
         } catch (ConnectException e) {
             return CheckResult.failed(Cause.CAUSE_RDP_SERVER_DOWN, "the RDP server is not running at " + server);

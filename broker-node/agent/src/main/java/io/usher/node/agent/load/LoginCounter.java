@@ -45,7 +45,7 @@ public final class LoginCounter implements LoadSource {
     public static LoadSource start(LoadSource load, SessionSource logind) {
         LoginCounter counter = new LoginCounter(load, () -> logind.observe().size(), Path.of("/run/systemd/sessions"));
         counter.refresh();
-        var unused = counter.thread.scheduleWithFixedDelay(counter::refresh, 1, 1, TimeUnit.SECONDS);
+        var _ = counter.thread.scheduleWithFixedDelay(counter::refresh, 1, 1, TimeUnit.SECONDS);
         return counter;
     }
 

@@ -58,8 +58,7 @@ public final class ProgramCounters implements AutoCloseable {
      */
     public static ProgramCounters start(List<String> program, Duration interval) {
         ProgramCounters counters = new ProgramCounters(program);
-        var unused =
-                counters.thread.scheduleWithFixedDelay(counters::look, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = counters.thread.scheduleWithFixedDelay(counters::look, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
         return counters;
     }
 

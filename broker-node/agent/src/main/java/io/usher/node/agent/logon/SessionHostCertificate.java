@@ -75,7 +75,7 @@ public final class SessionHostCertificate {
         try {
             Socket socket = HostNames.connect(host, port, TIMEOUT, Socket::new);
             // Also ends the wait for a session host that hangs.
-            var unused = result.whenComplete((found, failure) -> close(socket));
+            var _ = result.whenComplete((found, failure) -> close(socket));
             verifier.verify(socket);
             if (HostHandshake.negotiate(socket) == HostHandshake.Security.WITHOUT_TLS) {
                 throw new NoTlsException(

@@ -46,7 +46,7 @@ public final class PrintLimits {
     /** Watches this machine's printer, whenever it has one, until the process ends. */
     public static void start() {
         PrintLimits limits = new PrintLimits(new Printer(Duration.ofSeconds(20)), Ticker.systemTicker());
-        var unused = DaemonThreads.timer("print-limits")
+        var _ = DaemonThreads.timer("print-limits")
                 .scheduleWithFixedDelay(limits::tick, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -71,7 +71,7 @@ public final class Printer {
     }
 
     void cancel(List<PrintJob> jobs) throws SessionSourceException {
-        var unused = cups("cancel", jobs.stream().map(PrintJob::id).toList());
+        var _ = cups("cancel", jobs.stream().map(PrintJob::id).toList());
     }
 
     /** By default CUPS keeps them for a day, and the {@code cancel -x} of Debian 12 cannot delete those of one job. */
@@ -96,7 +96,7 @@ public final class Printer {
     /** Has the user's session helpers say that printing has failed, as the backend does. */
     void reportFailure(String user) throws SessionSourceException {
         String script = "cd /run/user/$(id -u) 2>/dev/null || exit 0; touch usher-print-failed";
-        var unused = runner.run(List.of("runuser", "-u", user, "--", "sh", "-c", script));
+        var _ = runner.run(List.of("runuser", "-u", user, "--", "sh", "-c", script));
     }
 
     /** The socket is named, since client.conf may name a print server. */

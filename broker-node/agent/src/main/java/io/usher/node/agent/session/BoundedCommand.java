@@ -77,7 +77,7 @@ public final class BoundedCommand {
      * @throws SessionSourceException if it could not be started, was too slow, or ended with another status than 0
      */
     void perform(List<String> command) throws SessionSourceException {
-        var unused = run(
+        var _ = run(
                 new ProcessBuilder(command).redirectOutput(Redirect.DISCARD),
                 result -> requireSuccess(command, result));
     }

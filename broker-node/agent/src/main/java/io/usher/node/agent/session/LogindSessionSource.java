@@ -149,7 +149,7 @@ public final class LogindSessionSource implements SessionSource {
                 logons.add(logon);
             }
         }
-        return logons;
+        return List.copyOf(logons);
     }
 
     private ObservedSession observed(Logon logon, Set<Integer> detached) throws SessionSourceException {

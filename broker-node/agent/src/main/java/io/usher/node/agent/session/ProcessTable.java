@@ -126,7 +126,7 @@ final class ProcessTable {
                     inodes.add(Long.parseLong(socket.group(1)));
                 }
             }
-            return inodes;
+            return Set.copyOf(inodes);
         } catch (NoSuchFileException e) {
             return Set.of();
         } catch (DirectoryIteratorException e) {

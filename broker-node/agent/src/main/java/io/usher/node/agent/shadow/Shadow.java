@@ -88,7 +88,7 @@ final class Shadow {
 
     private void run(List<String> program) {
         try (SharingProcess process = SharingProcess.start(program, desktop.user(), question)) {
-            var unused = ended.thenRun(process::stop);
+            var _ = ended.thenRun(process::stop);
             Answer answer = answer(process);
             if (answer.getShadow().getResponse().getOutcome() != Outcome.OUTCOME_ACCEPTED) {
                 // The helper may ask again as soon as the answer is out.

@@ -3,13 +3,13 @@ package io.usher.node.cli.image;
 import io.usher.node.cli.FileFailureText;
 import io.usher.node.cli.output.IconText;
 import io.usher.node.files.ImageScaler;
-import io.usher.node.files.InputFile;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.imageio.stream.ImageInputStream;
 import javax.imageio.stream.MemoryCacheImageInputStream;
@@ -39,7 +39,7 @@ public enum ImageKind {
      * @throws IllegalArgumentException with the cause, if the file cannot be used
      */
     public String read(Path file) {
-        try (InputStream in = InputFile.open(file)) {
+        try (InputStream in = Files.newInputStream(file)) {
             return IconText.of(toPng(in.readNBytes((MAX_FILE_MEBIBYTES << 20) + 1)));
         } catch (FileSystemException e) {
             throw new IllegalArgumentException(FileFailureText.of(e), e);

@@ -3,7 +3,6 @@ package io.usher.node.cli.option;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.FileFailureText;
-import io.usher.node.files.InputFile;
 import io.usher.node.files.SavedText;
 import io.usher.node.files.UnreadableTextException;
 import java.io.IOException;
@@ -47,7 +46,7 @@ final class TokenFile {
 
     private static String read(Path file) {
         byte[] bytes;
-        try (InputStream in = InputFile.open(file)) {
+        try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(MAX_BYTES + 1);
         } catch (IOException e) {
             throw new CommandFailedException(

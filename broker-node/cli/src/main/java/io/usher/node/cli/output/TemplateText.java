@@ -40,7 +40,7 @@ public final class TemplateText {
                 + (status.getReleasedCount() > 0 ? ", " + status.getReleasedCount() + " released by the owner" : ""));
         status.getWarningsList()
                 .forEach(warning -> lines.add("warning: " + Cell.of(warning).text()));
-        return lines;
+        return List.copyOf(lines);
     }
 
     /** A paused version has a warning instead. */

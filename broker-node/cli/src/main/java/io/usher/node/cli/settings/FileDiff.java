@@ -69,7 +69,7 @@ final class FileDiff implements DesiredSettings {
                 .map(Changes::nameOf)
                 .toList();
         return folders.stream()
-                .sorted(Comparator.comparing(folder -> order.indexOf(folder.name())))
+                .sorted(Comparator.comparingInt(folder -> order.indexOf(folder.name())))
                 .toList();
     }
 

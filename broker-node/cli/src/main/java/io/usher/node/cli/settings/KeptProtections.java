@@ -1,6 +1,5 @@
 package io.usher.node.cli.settings;
 
-import java.util.UUID;
 import io.usher.client.CallFailedException;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.proto.v1.ChangeSettingsRequest;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Takes out of a copy each security setting and key of the configuration that is stricter at this site. */

@@ -205,7 +205,7 @@ public final class SettingsFile {
                 .isEmpty();
         if (isNeeded && entries.entries().get("time-zone") instanceof RawValue.Scalar scalar && !isEmpty(scalar)) {
             try {
-                ZoneId unused = ZoneId.of(scalar.text());
+                var _ = ZoneId.of(scalar.text());
             } catch (DateTimeException e) {
                 complaints.add(scalar.place(), "time-zone", "a time zone such as Europe/Berlin", scalar.found());
             }

@@ -1,7 +1,6 @@
 package io.usher.node.cli.settings;
 
 import io.usher.node.cli.FileFailureText;
-import io.usher.node.files.InputFile;
 import io.usher.node.files.SavedText;
 import io.usher.node.files.UnreadableTextException;
 import java.io.IOException;
@@ -62,7 +61,7 @@ record SettingsInput(InputStream input) {
     }
 
     private static void file(SettingsFile settings, Path file) {
-        try (InputStream stream = InputFile.open(file)) {
+        try (InputStream stream = Files.newInputStream(file)) {
             read(settings, file.toString(), stream);
         } catch (IOException e) {
             settings.unreadable(file.toString(), FileFailureText.of(e));

@@ -40,7 +40,7 @@ final class BrokerChanges {
         if (hasVote && isStandby(broker, name)) {
             takeVote(broker, "brokers/" + id);
             // It keeps its vote for a moment, and the even number of votes needs no action.
-            var unused = broker.call(BrokerServiceGrpc.getRemoveBrokerMethod(), removal(name, false));
+            var _ = broker.call(BrokerServiceGrpc.getRemoveBrokerMethod(), removal(name, false));
         } else {
             remove(broker, spec, name);
         }
@@ -50,7 +50,7 @@ final class BrokerChanges {
     /** Says whether it was given a vote now. One that has a vote already keeps it: the site may need it. */
     private static boolean addedWithVote(BrokerClient broker, CommandSpec spec, String id, boolean standby) {
         try {
-            var unused = added(broker, spec, id, standby);
+            var _ = added(broker, spec, id, standby);
             return !standby;
         } catch (CallFailedException e) {
             if (!standby || !isFor(e, "BROKER_NOT_STANDBY")) {
@@ -83,7 +83,7 @@ final class BrokerChanges {
      */
     private static void requireThere(BrokerClient broker, String name) {
         try {
-            var unused = broker.call(BrokerServiceGrpc.getRemoveBrokerMethod(), removal(name, true));
+            var _ = broker.call(BrokerServiceGrpc.getRemoveBrokerMethod(), removal(name, true));
         } catch (CallFailedException e) {
             if (isFor(e, "BROKER_NOT_FOUND")) {
                 throw e;
@@ -100,7 +100,7 @@ final class BrokerChanges {
                 .setBroker(Broker.newBuilder().setName(name).setStandby(true))
                 .setUpdateMask(FieldMask.newBuilder().addPaths("standby"))
                 .build();
-        var unused = broker.call(BrokerServiceGrpc.getUpdateBrokerMethod(), request);
+        var _ = broker.call(BrokerServiceGrpc.getUpdateBrokerMethod(), request);
     }
 
     private static List<String> added(BrokerClient broker, CommandSpec spec, String id, boolean standby) {

@@ -12,10 +12,10 @@ import io.usher.node.cli.option.DocumentText;
 import io.usher.node.config.option.ConfigErrors;
 import io.usher.node.config.option.RawValue;
 import io.usher.node.config.option.YamlText;
-import io.usher.node.files.InputFile;
 import io.usher.node.files.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class MessageFile {
      */
     public static MessageFile read(Path file) throws IOException {
         String text;
-        try (InputStream stream = InputFile.open(file)) {
+        try (InputStream stream = Files.newInputStream(file)) {
             text = SavedText.read(stream, MAX_MEBIBYTES);
         }
         ConfigErrors complaints = new ConfigErrors();

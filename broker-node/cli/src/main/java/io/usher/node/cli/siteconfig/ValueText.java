@@ -5,13 +5,13 @@ import static io.usher.proto.v1.SiteConfigSetting.Type.TYPE_MULTILINE;
 
 import com.google.common.base.Splitter;
 import io.usher.node.config.SizeText;
-import io.usher.node.files.InputFile;
 import io.usher.node.files.SavedText;
 import io.usher.node.files.UnreadableTextException;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.proto.v1.SiteConfigSetting;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -30,7 +30,7 @@ public final class ValueText {
 
     /** The value in a file. */
     public static List<String> read(SiteConfigSetting setting, Path file) throws IOException {
-        try (InputStream stream = InputFile.open(file)) {
+        try (InputStream stream = Files.newInputStream(file)) {
             return read(setting, stream);
         }
     }

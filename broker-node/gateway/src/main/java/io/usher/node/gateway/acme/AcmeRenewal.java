@@ -79,7 +79,7 @@ final class AcmeRenewal implements AutoCloseable {
     static AcmeRenewal start(AcmeState state, SiteChallenges challenges, ProxySelector proxy, Duration delay) {
         AcmeOrder order = new AcmeOrder(state.settings(), state.files().acmeAccountKey(), challenges, proxy);
         AcmeRenewal renewal = new AcmeRenewal(state, order, InstantSource.system());
-        var unused = renewal.timer.scheduleWithFixedDelay(
+        var _ = renewal.timer.scheduleWithFixedDelay(
                 renewal::tick, delay.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
         return renewal;
     }

@@ -105,7 +105,7 @@ public final class SiteChallenges implements AcmeResponder {
                 .setChallenge(message(name, digest))
                 .build();
         try {
-            var unused = brokers.call(AcmeServiceGrpc.getDeleteAcmeChallengeMethod(), request, CHANGE);
+            var _ = brokers.call(AcmeServiceGrpc.getDeleteAcmeChallengeMethod(), request, CHANGE);
         } catch (CallFailedException e) {
             LOG.info("the challenge of {} stays until it expires: {}", name, CallFailures.message(e));
         }

@@ -155,7 +155,7 @@ public final class AgentlessHosts implements AutoCloseable {
     }
 
     private void repeat(Runnable task, Duration interval) {
-        var unused = timer.scheduleWithFixedDelay(task, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(task, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private CompletionStage<Direction> direct(Routing routing, InetSocketAddress client) {
@@ -221,7 +221,7 @@ public final class AgentlessHosts implements AutoCloseable {
                 proxied.updateTrust(host);
             }
             if (proxied == null && probing.add(host.id())) {
-                var unused = ProxiedHost.answers(host).thenAcceptAsync(answers -> takeOn(host, answers), timer);
+                var _ = ProxiedHost.answers(host).thenAcceptAsync(answers -> takeOn(host, answers), timer);
             } else if (proxied != null && peers.isAtPeer(host)) {
                 // The other gateway may still admit users, whose sessions the first inventory must not end.
                 proxied.adoptSessions(host);

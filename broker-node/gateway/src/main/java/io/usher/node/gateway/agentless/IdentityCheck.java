@@ -60,7 +60,7 @@ final class IdentityCheck {
             due = Duration.ZERO;
         }
         if (clock.sinceBoot().compareTo(due) >= 0) {
-            var unused = verify();
+            var _ = verify();
         }
     }
 

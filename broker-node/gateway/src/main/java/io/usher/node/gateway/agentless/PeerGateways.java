@@ -83,7 +83,7 @@ final class PeerGateways implements SessionReachability, AutoCloseable {
 
     void probeAll() {
         for (String endpoint : Set.copyOf(endpoints.values())) {
-            var unused = probe(endpoint);
+            var _ = probe(endpoint);
         }
     }
 
@@ -95,7 +95,7 @@ final class PeerGateways implements SessionReachability, AutoCloseable {
         CompletableFuture<Void> reachable = new CompletableFuture<>();
         GetSessionRequest request =
                 GetSessionRequest.newBuilder().setName(session).build();
-        var unused = brokers.callAsync(SessionServiceGrpc.getGetSessionMethod(), request)
+        var _ = brokers.callAsync(SessionServiceGrpc.getGetSessionMethod(), request)
                 .whenComplete((found, failure) -> {
                     if (failure == null) {
                         completeWhenReachable(found.getSession().getHost(), reachable);
@@ -114,7 +114,7 @@ final class PeerGateways implements SessionReachability, AutoCloseable {
         if (endpoint == null) {
             reachable.complete(null);
         } else if (!reachable.isDone()) {
-            var unused = probe(endpoint).thenAccept(responds -> {
+            var _ = probe(endpoint).thenAccept(responds -> {
                 if (responds) {
                     reachable.complete(null);
                 }
@@ -137,7 +137,7 @@ final class PeerGateways implements SessionReachability, AutoCloseable {
         try (Socket socket = HostNames.connect(address.host(), address.port(), PROBE_TIMEOUT, Socket::new)) {
             socket.setSoTimeout((int) PROBE_TIMEOUT.toMillis());
             socket.getOutputStream().write(FirstPacket.offeringTls(PROBE_TOKEN));
-            var unused = socket.getInputStream().read();
+            var _ = socket.getInputStream().read();
             silent.remove(endpoint);
             return true;
         } catch (IOException e) {

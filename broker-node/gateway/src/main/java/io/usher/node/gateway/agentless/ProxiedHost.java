@@ -198,7 +198,7 @@ final class ProxiedHost implements AutoCloseable {
     void look() {
         pollLoad();
         exporter.ifPresent(source -> agent.clients().names().thenCompose(source::poll));
-        var unused = answers(listed).thenAccept(answers -> {
+        var _ = answers(listed).thenAccept(answers -> {
             if (answers) {
                 silences.set(0);
             } else if (silences.incrementAndGet() == MAX_SILENCES) {
@@ -208,7 +208,7 @@ final class ProxiedHost implements AutoCloseable {
     }
 
     private void pollLoad() {
-        var unused = agentCheck.map(AgentCheck::poll);
+        var _ = agentCheck.map(AgentCheck::poll);
     }
 
     /** Whether it has stopped answering. */

@@ -78,7 +78,7 @@ final class TrackedConnection implements ConnectionListener {
             return;
         }
         // A short logon can prove a new certificate with too little traffic to count as a screen.
-        var unused = identity.verify().thenAccept(verdict -> {
+        var _ = identity.verify().thenAccept(verdict -> {
             if (verdict == Verdict.VERDICT_TRUSTED && !end.isDone()) {
                 arrive();
             }

@@ -79,7 +79,7 @@ final class ServerConnection implements AutoCloseable {
         options.setUseSynchronousMode(true);
         options.setSSLSocketVerifier(new NameCheck());
         connection = new LDAPConnection(options);
-        var unused = isLate.completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)
+        var _ = isLate.completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)
                 .thenRun(this::abort);
     }
 

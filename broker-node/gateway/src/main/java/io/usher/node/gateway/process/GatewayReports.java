@@ -49,7 +49,7 @@ final class GatewayReports implements AutoCloseable {
         this.reportedSections = description.sections();
         this.repeated =
                 timer.scheduleAtFixedRate(() -> report(false, INTERVAL), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        var unused = timer.scheduleWithFixedDelay(this::reportChange, 1, 1, TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::reportChange, 1, 1, TimeUnit.SECONDS);
     }
 
     /**

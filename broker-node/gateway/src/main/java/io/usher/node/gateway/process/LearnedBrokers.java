@@ -44,7 +44,7 @@ final class LearnedBrokers {
 
     /** Follows the site for as long as the process lives. */
     void repeat(RotationFollower.Site site) {
-        var unused = DaemonThreads.timer("known-brokers")
+        var _ = DaemonThreads.timer("known-brokers")
                 .scheduleWithFixedDelay(() -> update(site), 0, PAUSE.toSeconds(), TimeUnit.SECONDS);
     }
 

@@ -39,7 +39,7 @@ final class OwnBroker implements AutoCloseable {
     }
 
     void start() {
-        var unused = timer.scheduleWithFixedDelay(this::check, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::check, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     void check() {

@@ -34,7 +34,7 @@ final class SharedAddressFollower implements AutoCloseable {
         this.client = client;
         this.tls = tls;
         this.virtualIp = virtualIp;
-        var unused = timer.scheduleWithFixedDelay(this::poll, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::poll, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void poll() {

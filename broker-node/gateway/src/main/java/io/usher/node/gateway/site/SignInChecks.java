@@ -40,7 +40,7 @@ public final class SignInChecks implements AutoCloseable {
     }
 
     public void start() {
-        var unused = timer.scheduleWithFixedDelay(this::checkIfDue, 1, 1, TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::checkIfDue, 1, 1, TimeUnit.SECONDS);
     }
 
     /** Returns the result of the latest check. Thread-safe. */

@@ -106,7 +106,7 @@ public final class SiteFollower implements AutoCloseable {
 
     /** Starts polling. */
     public void start() {
-        var unused = timer.scheduleWithFixedDelay(this::poll, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::poll, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void poll() {

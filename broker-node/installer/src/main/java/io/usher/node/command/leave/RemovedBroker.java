@@ -29,7 +29,7 @@ record RemovedBroker(LocalBroker local, String id) implements SetupStep {
             throw notRemoved("it is not running");
         }
         try (BrokerClient broker = local.connect()) {
-            var unused = broker.call(
+            var _ = broker.call(
                     BrokerServiceGrpc.getRemoveBrokerMethod(),
                     RemoveBrokerRequest.newBuilder().setName("brokers/" + id).build());
         } catch (CallFailedException e) {

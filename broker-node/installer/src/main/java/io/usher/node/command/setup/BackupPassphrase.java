@@ -51,7 +51,7 @@ final class BackupPassphrase implements SetupStep {
                 .setKey(BackupSection.PASSPHRASE.name())
                 .addValues(passphrase);
         try (BrokerClient broker = site.connect()) {
-            var unused = broker.call(
+            var _ = broker.call(
                     SiteConfigServiceGrpc.getUpdateSiteConfigMethod(),
                     UpdateSiteConfigRequest.newBuilder().addChanges(change).build());
         }

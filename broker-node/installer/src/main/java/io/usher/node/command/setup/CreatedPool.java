@@ -31,7 +31,7 @@ record CreatedPool(LocalBroker site, String id) implements SetupStep {
     @Override
     public void run() {
         try (BrokerClient broker = site.connect()) {
-            var unused = broker.call(
+            var _ = broker.call(
                     PoolServiceGrpc.getCreatePoolMethod(),
                     CreatePoolRequest.newBuilder().setPoolId(id).build());
         }

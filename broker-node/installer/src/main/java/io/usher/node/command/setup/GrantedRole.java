@@ -30,7 +30,7 @@ record GrantedRole(LocalBroker site, Role role, String identity) implements Setu
     @Override
     public void run() {
         try (BrokerClient broker = site.connect()) {
-            var unused = broker.call(
+            var _ = broker.call(
                     RoleServiceGrpc.getGrantRoleMethod(),
                     GrantRoleRequest.newBuilder()
                             .setRole(role)

@@ -45,7 +45,7 @@ public record LocalBroker(MachineFolders folders) {
     Optional<String> missingForNewSite() {
         return missing().or(() -> {
             try (BrokerClient broker = connect()) {
-                var unused = broker.call(SiteServiceGrpc.getGetSiteMethod(), GetSiteRequest.getDefaultInstance());
+                var _ = broker.call(SiteServiceGrpc.getGetSiteMethod(), GetSiteRequest.getDefaultInstance());
                 return Optional.empty();
             } catch (CallFailedException e) {
                 return Optional.of("the broker has not created the site yet: " + e.getMessage());

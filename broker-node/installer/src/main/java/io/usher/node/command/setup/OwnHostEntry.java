@@ -73,7 +73,7 @@ public record OwnHostEntry(MachineFolders folders) {
     public boolean isRemoved() {
         AgentConfig config = configuration();
         try (BrokerClient broker = connect(config)) {
-            var unused = broker.call(
+            var _ = broker.call(
                     HostServiceGrpc.getDeleteHostMethod(),
                     DeleteHostRequest.newBuilder()
                             // 'usher host leave' has asked already.

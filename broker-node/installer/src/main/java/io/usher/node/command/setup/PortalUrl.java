@@ -35,7 +35,7 @@ record PortalUrl(LocalBroker site, String url, Predicate<String> isKept) impleme
     @Override
     public void run() {
         try (BrokerClient broker = site.connect()) {
-            var unused = broker.call(
+            var _ = broker.call(
                     SiteServiceGrpc.getUpdateSecuritySettingsMethod(),
                     UpdateSecuritySettingsRequest.newBuilder()
                             .setSecuritySettings(SecuritySettings.newBuilder().setPortalUrl(url.replaceFirst("/$", "")))

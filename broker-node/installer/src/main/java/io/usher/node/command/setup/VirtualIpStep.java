@@ -93,7 +93,7 @@ record VirtualIpStep(String address, MachineFolders folders, SystemPrograms prog
                     .getGatewaysList()
                     .stream()
                     .anyMatch(gateway -> gateway.getState() == Gateway.State.STATE_UP));
-            var unused = broker.call(
+            var _ = broker.call(
                     SharedAddressServiceGrpc.getSetSharedAddressMethod(),
                     SetSharedAddressRequest.newBuilder()
                             .setSharedAddress(SharedAddress.newBuilder().setVirtualIp(address))

@@ -198,7 +198,7 @@ public record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
                         || change.apply(read(settings())).equals(read(settings()));
             }
 
-            /** xrdp reads session types for each client. A newer file would make a repeated join restart it. */
+            // xrdp reads session types for each client. A newer file would make a repeated join restart it.
             @Override
             public void run() {
                 try {

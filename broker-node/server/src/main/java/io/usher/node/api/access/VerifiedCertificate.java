@@ -37,7 +37,7 @@ public final class VerifiedCertificate {
             for (Certificate certificate : session.getPeerCertificates()) {
                 chain.add(Base64.getEncoder().encodeToString(certificate.getEncoded()));
             }
-            return chain;
+            return List.copyOf(chain);
         } catch (SSLPeerUnverifiedException | CertificateException e) {
             throw new IllegalStateException("cannot encode certificates that the connection has verified", e);
         }

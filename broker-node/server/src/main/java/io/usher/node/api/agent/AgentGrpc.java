@@ -67,7 +67,7 @@ public final class AgentGrpc extends AgentServiceGrpc.AgentServiceImplBase {
         agent.setOnCancelHandler(() -> end(stream));
         agent.setOnCloseHandler(() -> end(stream));
         agent.request(1);
-        var unused = RetryDelays.after(toRegister).thenRun(stream::endIfSilent);
+        var _ = RetryDelays.after(toRegister).thenRun(stream::endIfSilent);
         return stream;
     }
 

@@ -48,7 +48,7 @@ record PoolCatalog(HostSurvey survey) {
     CompletionStage<ListInstalledApplicationsResponse.Builder> list(List<Host> hosts, Deadline deadline) {
         return survey.askAll(hosts, DIGEST, share(deadline, 2)).thenCompose(digests -> {
             List<CompletableFuture<Optional<Group>>> groups = byDigest(digests).entrySet().stream()
-                    .sorted(Comparator.comparing((Map.Entry<ByteString, List<HostId>> same) ->
+                    .sorted(Comparator.comparingInt((Map.Entry<ByteString, List<HostId>> same) ->
                                     -same.getValue().size())
                             .thenComparing(same -> same.getValue().get(0).value()))
                     .limit(MAX_DISTINCT_LISTS)

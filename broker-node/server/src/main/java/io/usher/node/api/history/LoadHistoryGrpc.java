@@ -72,7 +72,7 @@ public final class LoadHistoryGrpc extends LoadHistoryServiceGrpc.LoadHistorySer
 
     /** Adds the present state to the history, on the given thread. */
     public void sample(Executor thread) {
-        var unused = calls.open(TICK)
+        var _ = calls.open(TICK)
                 .read(Freshness.STALE, view -> Reading.of(view.hosts(), view))
                 .thenAcceptAsync(found -> add(found.value()), thread)
                 .whenComplete((done, failure) -> {

@@ -165,7 +165,7 @@ public final class PowerMapping {
     private static String zone(String name) {
         String bounded = new Timetable(name, List.of(), List.of()).zone();
         try {
-            var unused = ZoneId.of(bounded.isEmpty() ? "UTC" : bounded);
+            var _ = ZoneId.of(bounded.isEmpty() ? "UTC" : bounded);
             return bounded;
         } catch (DateTimeException e) {
             throw new IllegalArgumentException("must be a time zone such as Europe/Berlin, found '" + name + "'", e);

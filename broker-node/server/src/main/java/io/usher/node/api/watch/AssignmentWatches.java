@@ -176,7 +176,7 @@ public final class AssignmentWatches {
             int to = Math.min(ids.size(), from + KeepWaiting.MAX);
             renewals.add(call.submit(new KeepWaiting(ids.subList(from, to))).toCompletableFuture());
         }
-        var unused = CompletableFuture.allOf(renewals.toArray(CompletableFuture[]::new))
+        var _ = CompletableFuture.allOf(renewals.toArray(CompletableFuture[]::new))
                 .whenComplete((done, failure) -> {
                     if (failure == null) {
                         failedRenewals.set(0);

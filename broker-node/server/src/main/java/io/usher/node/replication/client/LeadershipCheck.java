@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * every voter enters the new term before it votes: so if a majority is still in no later term after the question, every
  * acknowledgement before it came from this primary or an earlier one. Uses no clock.
  *
- * <p>The reads of Ratis 3.3.0 do not suffice: while nothing new is committed they accept the answer to an earlier
+ * <p>The reads of Ratis 3.3.1 do not suffice: while nothing new is committed they accept the answer to an earlier
  * heartbeat as proof, and a primary that was suspended for a while would return old data. Thread-safe.
  */
 public final class LeadershipCheck {

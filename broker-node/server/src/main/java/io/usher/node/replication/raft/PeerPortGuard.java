@@ -85,17 +85,13 @@ final class PeerPortGuard implements GrpcServices.Customizer, ServerInterceptor 
 
     /** The requests of the protocol have no common type. */
     private static RaftRpcRequestProto header(Object message) {
-        if (message instanceof AppendEntriesRequestProto append) {
-            return append.getServerRequest();
-        } else if (message instanceof RequestVoteRequestProto vote) {
-            return vote.getServerRequest();
-        } else if (message instanceof InstallSnapshotRequestProto snapshot) {
-            return snapshot.getServerRequest();
-        } else if (message instanceof StartLeaderElectionRequestProto election) {
-            return election.getServerRequest();
-        } else if (message instanceof ReadIndexRequestProto read) {
-            return read.getServerRequest();
-        }
-        throw new IllegalArgumentException("not a request of Raft: " + message.getClass());
+        return switch (message) {
+            case AppendEntriesRequestProto append -> append.getServerRequest();
+            case RequestVoteRequestProto vote -> vote.getServerRequest();
+            case InstallSnapshotRequestProto snapshot -> snapshot.getServerRequest();
+            case StartLeaderElectionRequestProto election -> election.getServerRequest();
+            case ReadIndexRequestProto read -> read.getServerRequest();
+            default -> throw new IllegalArgumentException("not a request of Raft: " + message.getClass());
+        };
     }
 }

@@ -119,7 +119,7 @@ final class ReplicationThreads implements AutoCloseable {
     void repeat(Runnable task, Duration pause) {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(timerThreads);
         timers.add(timer);
-        var unused = timer.scheduleWithFixedDelay(task, pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = timer.scheduleWithFixedDelay(task, pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** As {@link #repeat}, for a task that returns the pause until its next run. */

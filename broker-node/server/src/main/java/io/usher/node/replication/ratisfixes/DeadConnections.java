@@ -24,7 +24,7 @@ public final class DeadConnections {
             connections.handleException(other, new IOException("the connections are dead"), true);
         } finally {
             if (!wasInterrupted) {
-                var unused = Thread.interrupted();
+                var _ = Thread.interrupted();
             }
         }
     }

@@ -12,7 +12,7 @@ import java.util.Properties;
 public final class RatisVersion {
 
     /** Change it only after checking every class of these packages against the source of the new version. */
-    static final String SUPPORTED = "3.3.0";
+    static final String SUPPORTED = "3.3.1";
 
     private static final List<String> ARTIFACTS =
             List.of("ratis-common", "ratis-server-api", "ratis-server", "ratis-grpc");

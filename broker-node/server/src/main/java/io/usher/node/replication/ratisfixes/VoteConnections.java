@@ -52,7 +52,7 @@ public final class VoteConnections {
     public void tick() {
         for (BrokerId other : others.get()) {
             try {
-                var unused = line.ask(other, LogEnd.NONE);
+                var _ = line.ask(other, LogEnd.NONE);
             } catch (IOException | RuntimeException e) {
                 // Usually the broker is down. A failed connection would increase the pause before its next attempt.
                 LOG.debug("broker={} did not answer the pre-vote", other, e);

@@ -165,10 +165,6 @@ public final class StorageDirectory implements AutoCloseable {
 
     /** The files contain roles and sessions, so the directory is private. An existing one keeps its mode. */
     static void make(Path root) throws IOException {
-        if (Files.isDirectory(root)) {
-            // Some releases of Java 17 do not recognise a link to a directory as a directory.
-            return;
-        }
         Files.createDirectories(
                 root.toAbsolutePath().normalize(),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -195,6 +191,8 @@ public final class StorageDirectory implements AutoCloseable {
         Path groupDirectory = raft.resolve(group().toString());
         boolean wasInstalling = InterruptedInstallation.repair(groupDirectory);
         Path current = groupDirectory.resolve(CURRENT);
+        // Every start gives Ratis the first members, which may change until the site is founded. Its copy may not.
+        Files.deleteIfExists(current.resolve("raft-meta.bootstrap"));
         boolean present = Files.exists(current.resolve("raft-meta"));
         if (identity.formatted() && !present) {
             throw gone("the log", groupDirectory);

@@ -40,7 +40,7 @@ public final class JoiningVoters {
         RoleInfo role = server.getRole();
         if (!isPreVote) {
             // The answer starts a new one, and would wait for the end of this one, which may wait for the lock.
-            var unused = role.shutdownFollowerState();
+            var _ = role.shutdownFollowerState();
         }
         role.transitionRole(RaftPeerRole.FOLLOWER);
         try {

@@ -55,7 +55,7 @@ public final class TrailingEntry {
                     RaftLog log = server.getRaftLog();
                     // The entry carries no commit index: a starting broker would apply entries up to it before it has
                     // heard a primary.
-                    var unused = log.appendEntry(LogProtoUtils.toLogEntryProto(
+                    var _ = log.appendEntry(LogProtoUtils.toLogEntryProto(
                             RaftLog.INVALID_LOG_INDEX, leader.getCurrentTerm(), log.getNextIndex()));
                     leader.notifySenders();
                 });

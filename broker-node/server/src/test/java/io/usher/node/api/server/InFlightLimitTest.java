@@ -100,7 +100,7 @@ class InFlightLimitTest {
     @Test
     void takesCallsWhileOthersNeverFinishTheirRequests() {
         for (int silent = 0; silent < 2; silent++) {
-            ClientCall<GetPoolRequest, GetPoolResponse> unused = begun();
+            var _ = begun();
             begun().sendMessage(GetPoolRequest.getDefaultInstance());
         }
 

@@ -113,7 +113,7 @@ class CommandRouterTest {
 
     @Test
     void requestsTicksOnlyWhileACommandIsUnderWay() {
-        var unused = submit(CREATE, Optional.of("r1"), SOON);
+        var _ = submit(CREATE, Optional.of("r1"), SOON);
         tick();
         assertThat(isTickRequested).isTrue();
 
@@ -171,7 +171,7 @@ class CommandRouterTest {
     void triesOneCommandAtAPrimaryThatFailsAndAllOnceItAnswers() {
         consensus.follow(Optional.of(FIRST.id()));
         for (int i = 0; i < 3; i++) {
-            var unused = submit(CREATE, Optional.of("r" + i), SOON);
+            var _ = submit(CREATE, Optional.of("r" + i), SOON);
             link.calls().get(i).answer().complete(failure(AttemptFailure.NOT_PRIMARY));
         }
 

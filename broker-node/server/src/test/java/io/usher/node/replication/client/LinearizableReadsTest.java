@@ -73,7 +73,7 @@ class LinearizableReadsTest {
 
     @Test
     void requestsTicksOnlyWhileAReadWaits() {
-        var unused = read(Freshness.LINEARIZABLE, SOON);
+        var _ = read(Freshness.LINEARIZABLE, SOON);
         tick();
         assertThat(isTickRequested).isTrue();
 
@@ -211,7 +211,7 @@ class LinearizableReadsTest {
     void aSlowAnswerHoldsUpNobodyForLong() {
         List<Integer> confirmations = new ArrayList<>();
         reads.read(Freshness.LINEARIZABLE, SOON, view -> {
-            var unused = read(Freshness.LINEARIZABLE, SOON);
+            var _ = read(Freshness.LINEARIZABLE, SOON);
             tick();
             return confirmations.add(consensus.confirmations().size());
         });

@@ -52,7 +52,7 @@ class AbsentSecondaryTest {
     private static Duration processorTime(List<Thread> threads) {
         return Duration.ofNanos(threads.stream()
                 .mapToLong(thread ->
-                        Math.max(0, ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId())))
+                        Math.max(0, ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId())))
                 .sum());
     }
 }

@@ -27,7 +27,7 @@ class GrowthTest {
             Peer joiner = site.startJoiningBroker("late" + brokers + heard);
 
             try (Interruption interruption = new Interruption(joiner.id(), heard)) {
-                var unused = site.broker(primary).control().add(joiner);
+                var _ = site.broker(primary).control().add(joiner);
                 Awaitility.await("the end of the lead")
                         .until(() ->
                                 interruption.began() && !site.broker(primary).leading());

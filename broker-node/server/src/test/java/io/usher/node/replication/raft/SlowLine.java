@@ -102,7 +102,7 @@ public final class SlowLine implements AutoCloseable {
             OutputStream out = to.getOutputStream();
             byte[] chunk = new byte[CHUNK_BYTES];
             for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
-                if (from == caller) {
+                if (from.equals(caller)) {
                     awaitTurn(read);
                     carried.merge(caller, (long) read, Long::sum);
                 }

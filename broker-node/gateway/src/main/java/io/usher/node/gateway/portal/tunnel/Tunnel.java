@@ -198,8 +198,7 @@ final class Tunnel {
     }
 
     private void connect() {
-        var unused = HostLink.open(
-                        this, client.eventLoop(), target.orElseThrow().addresses())
+        var _ = HostLink.open(this, client.eventLoop(), target.orElseThrow().addresses())
                 .whenComplete(
                         (link, failure) -> execute(failure == null ? () -> connected(link) : () -> failOver(failure)));
     }
@@ -234,7 +233,7 @@ final class Tunnel {
         if (isEnding()) {
             return;
         }
-        var unused = target.orElseThrow()
+        var _ = target.orElseThrow()
                 .fallback()
                 .apply(cause)
                 .whenComplete((next, refusal) -> execute(() -> {

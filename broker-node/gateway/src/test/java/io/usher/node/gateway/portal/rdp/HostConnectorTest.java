@@ -36,7 +36,7 @@ class HostConnectorTest {
                         new HostConnector(vertx, () -> CompletableFuture.completedFuture(WindowsDomain.NONE));
                 OwnHostsFile.write("127.0.0.2 h1.test", "127.0.0.3 h1.test");
 
-                var unused = connector.connect(new Destination(
+                var _ = connector.connect(new Destination(
                         List.of(new Address("unknown.test", 3389), new Address("h1.test", host.getLocalPort())),
                         "ticket",
                         HostVerifier.pinned(new byte[32]),
