@@ -86,6 +86,24 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Deleting a running schedule opens the hosts that it has closed. */
     public static final FeatureLevel CANCELLED_SCHEDULES = new FeatureLevel(7);
 
+    /** Users of different domains are different people, and an account keeps its identity under a new name. */
+    public static final FeatureLevel DISTINCT_PEOPLE = new FeatureLevel(7);
+
+    /** Removing a machine, or ending a person's access, revokes the keys and tokens that would restore it. */
+    public static final FeatureLevel REVOKING_REMOVALS = new FeatureLevel(7);
+
+    /** A fact that is unknown matches a rule that denies. */
+    public static final FeatureLevel UNKNOWN_DENIES = new FeatureLevel(7);
+
+    /** Rules can name time zones and dates. */
+    public static final FeatureLevel ZONED_TIME_RULES = new FeatureLevel(7);
+
+    /** Enrollment with the password alone ends some time after a second factor becomes required. */
+    public static final FeatureLevel ENROLLMENT_PERIOD = new FeatureLevel(7);
+
+    /** The strictest block of transfers in a pool holds for all its resources. */
+    public static final FeatureLevel POOL_WIDE_BLOCKS = new FeatureLevel(7);
+
     /** Level 6 is released and frozen: a new command, field or decision needs level 7. */
     private static final int HIGHEST = 7;
 
