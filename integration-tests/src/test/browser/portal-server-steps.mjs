@@ -57,8 +57,9 @@ const answerOfSocket = (page) => page.evaluate(() => new Promise((resolve) => {
 
 /** @type {(browser: Browser, portal: string, kind: string) => Promise<void>} */
 async function directory(browser, portal, kind) {
-  await step(`${kind}: a locked account is refused, and only the right password tells of its expiry`, async () => {
+  await step(`${kind}: closed accounts are refused, and only the right password tells of its expiry`, async () => {
     assert.equal(await tryElsewhere(portal, "luke", site.password), "wrong_password");
+    assert.equal(await tryElsewhere(portal, "erik", site.password), "wrong_password");
     assert.equal(await tryElsewhere(portal, "olga", "a guess"), "wrong_password");
     assert.equal(await tryElsewhere(portal, "olga", site.password), "password_needs_reset");
   });

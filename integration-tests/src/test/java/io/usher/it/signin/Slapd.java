@@ -15,8 +15,8 @@ import java.util.List;
 
 /**
  * Debian's OpenLDAP server with a password policy. It has {@code carol}, who is in {@code staff} through
- * {@code accounting}; {@code hanna} in {@code help-desk}; {@code rita}, whose password was reset; and {@code luke},
- * whom an administrator has locked.
+ * {@code accounting}; {@code hanna} in {@code help-desk}; {@code rita}, whose password was reset; {@code erik}, whose
+ * account has expired; and {@code luke}, whom an administrator has locked.
  */
 public final class Slapd implements AutoCloseable {
     private static final String BASE = "dc=corp,dc=example";
@@ -109,6 +109,7 @@ public final class Slapd implements AutoCloseable {
                         + account("ruth", password, "pwdReset: TRUE\n")
                         + account("rosa", password, "pwdReset: TRUE\n")
                         + account("olga", password, "pwdChangedTime: 20200101000000Z\n")
+                        + account("erik", password, "objectClass: shadowAccount\nshadowExpire: 18262\n")
                         + account("luke", password, "pwdAccountLockedTime: 000001010000Z\n"));
         Path log = parent.resolve("slapd.log");
         String slapd = ServerPrograms.find("slapd");
@@ -135,8 +136,8 @@ public final class Slapd implements AutoCloseable {
     }
 
     private static String account(String name, String password, String more) {
-        return "\ndn: uid=%s,%s\nobjectClass: inetOrgPerson\ncn: %s\nsn: %s\nuserPassword: %s\n%s"
-                .formatted(name, BASE, name, name, password, more);
+        return "\ndn: uid=%s,%s\nobjectClass: inetOrgPerson\n%scn: %s\nsn: %s\nuserPassword: %s\n"
+                .formatted(name, BASE, more, name, name, password);
     }
 
     /** The section {@code directory} below {@code sign-in:}, with StartTLS and a search account. */

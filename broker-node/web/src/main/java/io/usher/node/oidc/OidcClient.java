@@ -26,7 +26,6 @@ import java.net.ProxySelector;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class OidcClient {
     private static final Logger LOG = LoggerFactory.getLogger(OidcClient.class);
     private static final int MAX_QUOTED = 300;
+    private static final String OFFLINE_ACCESS = "offline_access";
 
     private final OidcClientSettings settings;
     private final ProxySelector proxy;
@@ -154,16 +154,10 @@ public final class OidcClient {
 
     /** Returns what leaves the site less protected, each with its remedy. */
     public List<String> weaknesses() {
-        List<String> found = new ArrayList<>();
-        if (lacksRefreshTokens) {
-            found.add("the identity provider issues no refresh token, so a disabled account stays signed in; allow"
-                    + " refresh tokens there, and add offline_access to sign-in.oidc.scopes");
-        }
-        if (settings.isGoogle() && settings.hostedDomains().isEmpty()) {
-            found.add("private Google accounts with an address in your domain can sign in; run"
-                    + " 'usher site config set sign-in.oidc.hosted-domains=DOMAIN'");
-        }
-        return found;
+        return lacksRefreshTokens
+                ? List.of("the identity provider issues no refresh token, so a disabled account stays signed in;"
+                        + " allow refresh tokens for the portal's client there")
+                : List.of();
     }
 
     /**
@@ -175,6 +169,11 @@ public final class OidcClient {
     public Start begin(URI redirect) throws TokenException {
         Pending pending = new Pending(new State(), new Nonce(), new CodeVerifier());
         Scope scope = Scope.parse("openid " + String.join(" ", settings.scopes()));
+        // Without it most providers issue no refresh token, and a disabled account would stay signed in.
+        if (asking(provider::document).get("scopes_supported") instanceof List<?> supported
+                && supported.contains(OFFLINE_ACCESS)) {
+            scope.add(OFFLINE_ACCESS);
+        }
         var request = new AuthenticationRequest.Builder(
                         ResponseType.CODE, scope, new ClientID(settings.clientId()), redirect)
                 .endpointURI(asking(() -> Provider.required(provider.document(), "authorization_endpoint")))
@@ -215,8 +214,9 @@ public final class OidcClient {
             if (!settings.allows(holder.user())) {
                 throw refused("the user's domain is not in sign-in.oidc.domains; add it there if it is yours");
             }
-            if (!settings.allowsHostedDomain(claims.getClaim("hd"))) {
-                throw refused("the account does not belong to an organization in sign-in.oidc.hosted-domains");
+            if (!settings.allowsHostedDomain(holder.user(), claims.getClaim("hd"))) {
+                throw refused("the account does not belong to an organization in sign-in.oidc.hosted-domains,"
+                        + " which for Google defaults to sign-in.oidc.domains");
             }
             lacksRefreshTokens = refreshToken(tokens).isEmpty();
             return new SignedIn(

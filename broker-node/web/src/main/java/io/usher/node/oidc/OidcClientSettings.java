@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param secret of a confidential client; empty for a public one
  * @param scopes what the client asks for beside {@code openid}
  * @param domains domains allowed in user names; a name without a domain is always accepted
- * @param hostedDomains values allowed in the claim {@code hd}; empty if that is not checked
+ * @param hostedDomains values allowed in the claim {@code hd}; if empty, {@code domains} with Google, and else any
  * @param usesUserInfo whether the UserInfo endpoint is asked for what an ID token lacks
  * @param windowsClaim holds the user's Windows account; empty if the user claim does
  */
@@ -27,6 +27,8 @@ public record OidcClientSettings(
         List<String> hostedDomains,
         boolean usesUserInfo,
         Optional<String> windowsClaim) {
+
+    private static final String GMAIL = "gmail.com";
 
     public OidcClientSettings {
         scopes = List.copyOf(scopes);
@@ -44,12 +46,19 @@ public record OidcClientSettings(
     }
 
     /** Whether the claim {@code hd}, which Google sends only for the accounts of an organization, is allowed. */
-    boolean allowsHostedDomain(@Nullable Object claim) {
-        return hostedDomains.isEmpty()
-                || (claim instanceof String domain && hostedDomains.stream().anyMatch(domain::equalsIgnoreCase));
+    boolean allowsHostedDomain(String name, @Nullable Object claim) {
+        if (!hostedDomains.isEmpty()) {
+            return isAmong(hostedDomains, claim);
+        }
+        // A private account can have any company's address, but an address of Gmail is nobody else's.
+        return !isGoogle() || isAmong(domains, name.endsWith("@" + GMAIL) ? GMAIL : claim);
     }
 
-    boolean isGoogle() {
+    private static boolean isAmong(List<String> allowed, @Nullable Object claim) {
+        return claim instanceof String domain && allowed.stream().anyMatch(domain::equalsIgnoreCase);
+    }
+
+    private boolean isGoogle() {
         return "accounts.google.com".equals(tokens.issuer().getHost());
     }
 

@@ -260,7 +260,16 @@ class OidcClientTest {
         provider.issueNoRefreshTokens();
         signIn();
 
-        assertThat(gateway.weaknesses()).singleElement().asString().contains("offline_access");
+        assertThat(gateway.weaknesses()).singleElement().asString().contains("no refresh token");
+    }
+
+    @Test
+    void asksForOfflineAccessWhereTheProviderListsIt() throws Exception {
+        assertThat(gateway.begin(BACK).location()).hasParameter("scope", "openid profile");
+
+        provider.listScopes("openid", "offline_access");
+
+        assertThat(anotherGateway().begin(BACK).location()).hasParameter("scope", "openid profile offline_access");
     }
 
     @Test
@@ -272,18 +281,6 @@ class OidcClientTest {
         assertRefused("hosted-domains", token -> token.claim("hd", "other.example"));
         provider.changeIdTokens(token -> token.claim("hd", "Corp.example"));
         assertThat(signIn().name()).isEqualTo("vera");
-    }
-
-    /** Asks the provider nothing. */
-    @Test
-    void googleIsAskedForARefreshTokenInItsOwnWayAndNeedsHostedDomains() throws Exception {
-        OidcSettings google = new OidcSettings(
-                URI.create("https://accounts.google.com"), CLIENT, Optional.empty(), "email", "groups");
-        OidcClient client = client(google, List.of("corp.example"), true, Optional.empty());
-
-        assertThat(client.settings().extraParameters()).containsEntry("access_type", "offline");
-        assertThat(gateway.settings().extraParameters()).isEmpty();
-        assertThat(client.weaknesses()).singleElement().asString().contains("hosted-domains=DOMAIN");
     }
 
     @Test

@@ -72,6 +72,7 @@ public final class TestProvider implements AutoCloseable {
     private volatile ECKey published = signing;
     private volatile UnaryOperator<JWTClaimsSet.Builder> idTokens = UnaryOperator.identity();
     private volatile boolean refusesUserInfo;
+    private volatile List<String> scopes = List.of("openid");
     private volatile boolean signsWithSecret;
     private volatile int refusalStatus = 400;
     private volatile boolean issuesRefreshTokens = true;
@@ -185,6 +186,10 @@ public final class TestProvider implements AutoCloseable {
         refusalStatus = status;
     }
 
+    void listScopes(String... supported) {
+        scopes = List.of(supported);
+    }
+
     void issueNoRefreshTokens() {
         issuesRefreshTokens = false;
     }
@@ -213,6 +218,7 @@ public final class TestProvider implements AutoCloseable {
                         "authorization_endpoint", issuer + "/authorize",
                         "token_endpoint", issuer + "/token",
                         "userinfo_endpoint", issuer + "/userinfo",
+                        "scopes_supported", scopes,
                         "end_session_endpoint", issuer + "/sign-out"));
     }
 

@@ -42,8 +42,8 @@ public final class OidcSection implements ConfigSection {
                             "sign-in.oidc.hosted-domains",
                             DOMAINS.option().type(),
                             List.of(),
-                            "If set, the claim hd must be one of these. Set it for Google, where a private account",
-                            "can have an address in your domain."))
+                            "If set, the claim hd must be one of these, which keeps out private Google accounts with",
+                            "an address in your domain. Default with Google: sign-in.oidc.domains."))
             .advanced();
 
     public static final ConfigKey<String> CA = ConfigKey.certificates(
@@ -60,7 +60,8 @@ public final class OidcSection implements ConfigSection {
                                     "one scope, without spaces",
                                     text -> text.matches("[!#-\\[\\]-~]{1,200}"))),
                             List.of("profile"),
-                            "Scopes to request in addition to openid. Some providers also need 'groups'."))
+                            "Scopes to request in addition to openid, and to offline_access if the provider lists it.",
+                            "Some providers also need 'groups'."))
             .advanced();
     public static final ConfigKey<String> USER_CLAIM = ConfigKey.of(
                     "User claim",

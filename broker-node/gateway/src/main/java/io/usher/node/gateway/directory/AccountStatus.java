@@ -2,6 +2,8 @@ package io.usher.node.gateway.directory;
 
 import com.unboundid.ldap.sdk.Entry;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,11 +20,14 @@ final class AccountStatus {
     /** The password policy of OpenLDAP. */
     private static final String LOCKED_TIME = "pwdAccountLockedTime";
 
+    /** RFC 2307: the first day on which the account is invalid, counted from 1970; -1 for none. */
+    private static final String SHADOW_EXPIRE = "shadowExpire";
+
     private static final String PRINCIPAL_EXPIRATION = "krbPrincipalExpiration";
     static final String PASSWORD_EXPIRATION = "krbPasswordExpiration";
 
     static final List<String> ATTRIBUTES =
-            List.of(CONTROL, EXPIRES, LOCK, LOCKED_TIME, PRINCIPAL_EXPIRATION, "objectClass");
+            List.of(CONTROL, EXPIRES, LOCK, LOCKED_TIME, SHADOW_EXPIRE, PRINCIPAL_EXPIRATION, "objectClass");
 
     private static final long DISABLED = 0x2;
     private static final String LOCKED_FOR_GOOD = "000001010000Z";
@@ -39,8 +44,15 @@ final class AccountStatus {
                 || (expires > 0
                         && WINDOWS_EPOCH.plusSeconds(expires / STEPS_A_SECOND).isBefore(now))
                 || "true".equalsIgnoreCase(entry.getAttributeValue(LOCK))
+                || hasShadowExpired(entry, now)
                 || hasPassedInFreeIpa(entry, PRINCIPAL_EXPIRATION, now)
                 || LOCKED_FOR_GOOD.equals(entry.getAttributeValue(LOCKED_TIME));
+    }
+
+    /** Servers leave this check to their clients, and accept the bind. */
+    static boolean hasShadowExpired(Entry entry, Instant now) {
+        long day = Objects.requireNonNullElse(entry.getAttributeValueAsLong(SHADOW_EXPIRE), -1L);
+        return day >= 0 && day <= LocalDate.ofInstant(now, ZoneOffset.UTC).toEpochDay();
     }
 
     static boolean hasExpiredPassword(Entry entry, Instant now) {

@@ -55,7 +55,8 @@ final class PasswordCheck {
             return Optional.empty();
         }
         account.accept(name(found.get(), attribute));
-        if (!isPasswordOf(found.get(), direct, current.get(), direct.isPresent() ? "" : newPassword)) {
+        if (AccountStatus.hasShadowExpired(found.get(), Instant.now())
+                || !isPasswordOf(found.get(), direct, current.get(), direct.isPresent() ? "" : newPassword)) {
             return Optional.empty();
         }
         bindSearchAccount();

@@ -12,6 +12,8 @@ import com.unboundid.ldap.sdk.LDAPException;
 import io.usher.testing.TestCertificate;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The habits of Active Directory and FreeIPA, as their documentation and source describe them. */
+/** The habits of Active Directory, FreeIPA and OpenLDAP, as their documentation and source describe them. */
 class DirectoryProductsTest {
     private static final String PAST = "20200101000000Z";
     private final List<String> filters = new CopyOnWriteArrayList<>();
@@ -75,6 +77,31 @@ class DirectoryProductsTest {
             add(server, "vera", "ipaObject", "krbPrincipalExpiration: " + PAST);
 
             assertThat(directory.checkAgain("vera", "")).isEmpty();
+        }
+    }
+
+    /** OpenLDAP accepts the bind. As for pam_unix and sssd, the day itself is too late, and 0 is a date. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAccountPastItsShadowExpireIsRefusedAndSignedOut(boolean bindsAsUser) throws Exception {
+        long today = LocalDate.now(ZoneOffset.UTC).toEpochDay();
+        try (TestDirectory server = TestDirectory.start("127.0.0.1", folder)) {
+            URI address = server.address("ldaps");
+            Directory directory = new Directory(
+                    bindsAsUser
+                            ? server.settings(new DirectorySettings.DirectBind(TestDirectory.person("{user}")), address)
+                            : server.settings(address));
+
+            for (long day : List.of(0L, 1L, today, today + 2, -1L, Long.MAX_VALUE)) {
+                String user = "until" + day;
+                add(server, user, "shadowAccount", "shadowExpire: " + day);
+                boolean isValid = day < 0 || day > today;
+
+                assertThat(directory.check(user, "right").isPresent()).as(user).isEqualTo(isValid);
+                assertThat(directory.checkAgain(user, "right").isPresent())
+                        .as(user)
+                        .isEqualTo(isValid);
+            }
         }
     }
 
