@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "join",
         description = {
-            "Join this machine to a site as a gateway, with the portal on port 443 and RDP on port 3389.",
+            "Join this machine to a site as a gateway, with the portal on port 443.",
             "Run it as root. If it fails or is interrupted, it is safe to run again."
         },
         footer = {"  usher gateway join usher_AQMG…", "  usher gateway join usher_AQMG… --name desktops.example.net"})
@@ -40,9 +40,10 @@ public final class GatewayJoinCommand extends JoinCommand {
             names = "--resource",
             paramLabel = "RESOURCE",
             converter = NameConverter.ResourceId.class,
-            defaultValue = "desktop",
-            description = "The published desktop that RDP clients get. Default: ${DEFAULT-VALUE}.")
-    private String resource = "";
+            description = "Open port 3389, and give this published desktop to RDP clients that connect by user name."
+                    + " They bypass the portal's sign-in, so keep the port off the internet. Default: the port stays"
+                    + " as it is, which on a new gateway is closed; with --no-portal, desktop.")
+    private Optional<String> resource = Optional.empty();
 
     @Spec
     private CommandSpec spec;
@@ -85,10 +86,17 @@ public final class GatewayJoinCommand extends JoinCommand {
         Optional<Portal> wanted = portal.plan(this, id, () -> address(token));
         // Not if only its port is taken: the next run would set up a portal with the same certificate.
         boolean noPortal = spec.commandLine().getParseResult().hasMatchedOption("--no-portal");
+        resource = resource.or(this::presentResource).or(() -> noPortal ? Optional.of("desktop") : Optional.empty());
+        if (wanted.isEmpty() && resource.isEmpty()) {
+            throw new CommandFailedException(
+                    ExitCode.CONFLICT,
+                    "cannot set up a gateway on this machine",
+                    portal.obstacle().orElseThrow(),
+                    "free the port, or choose another with --portal-listen");
+        }
         Written written = new Written(
                 name(),
-                joined ->
-                        portal.withAcme(new ServiceText(folders).gateway(id, resource, true, wanted, joined.brokers())),
+                joined -> portal.withAcme(new ServiceText(folders).gateway(id, resource, wanted, joined.brokers())),
                 PresentConfiguration.ofGateway(folders)
                         .map(config -> new Joined(token.site(), config.brokers(), Optional.empty())));
         List<SetupStep> steps = List.of(
@@ -101,13 +109,23 @@ public final class GatewayJoinCommand extends JoinCommand {
                 new StartService(
                         new MachineService(Service.GATEWAY, folders, programs()),
                         "clients can connect",
-                        () -> wanted.flatMap(Portal::missing).or(GatewayJoinCommand::missing)));
+                        () -> wanted.flatMap(Portal::missing).or(() -> resource.flatMap(_ -> missing()))));
         return new SetupPlan(portal.withCertificate(steps, folders));
+    }
+
+    /** Repeating the command, as for a trusted certificate, must not cut off the RDP clients of a gateway. */
+    private Optional<String> presentResource() {
+        return PresentConfiguration.ofGateway(folders()).stream()
+                .flatMap(config -> config.ports().stream())
+                .filter(port -> port.listen().port() == ServiceText.RDP_PORT)
+                .map(PublishedPort::resource)
+                .findFirst();
     }
 
     @Override
     protected void checkBeforehand() {
         if (!isRejoin
+                && resource.isPresent()
                 && !new MachineService(Service.GATEWAY, folders(), programs()).isRunning()
                 && missing().isEmpty()) {
             throw new CommandFailedException(
@@ -129,12 +147,16 @@ public final class GatewayJoinCommand extends JoinCommand {
 
     @Override
     protected void finish(PrintWriter out) {
-        out.println();
         if (isRejoin) {
+            out.println();
             out.println("The gateway is back in its site.");
             return;
         }
-        out.println("RDP clients that connect to this machine with a user name get " + resource + ".");
+        resource.ifPresent(id -> {
+            out.println();
+            out.println("RDP clients that connect to port " + ServiceText.RDP_PORT + " with a user name get " + id
+                    + ". Keep that port off the internet.");
+        });
         portal.report(out, folders(), Optional.empty());
     }
 }

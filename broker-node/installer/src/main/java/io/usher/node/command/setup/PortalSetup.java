@@ -106,7 +106,7 @@ final class PortalSetup {
             return List.of();
         }
         MachineFolders folders = command.folders();
-        String text = new ServiceText(folders).gateway(id, "desktop", false, wanted, brokers);
+        String text = new ServiceText(folders).gateway(id, Optional.empty(), wanted, brokers);
         return List.of(
                 new OwnGatewayCertificate(
                         folders, id, command.surroundings().clock().instant()),
@@ -129,15 +129,20 @@ final class PortalSetup {
             probe.bind(new InetSocketAddress(listen.host(), listen.port()));
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of("this machine cannot listen on " + listen + " (" + e.getMessage() + ")");
         }
+    }
+
+    /** Why the wanted portal is not in the plan. */
+    Optional<String> obstacle() {
+        return obstacle;
     }
 
     /** Says where the portal is, or why there is none. Returns its address, if there is one. */
     Optional<String> report(PrintWriter out, MachineFolders folders, Optional<SharedAddress> shared) {
         obstacle.ifPresent(why -> {
             out.println();
-            out.println("The portal was not set up: this machine cannot listen on " + listen + " (" + why + ").");
+            out.println("The portal was not set up: " + why + ".");
             out.println("To get one, free the port or choose another with --portal-listen, and run the command again.");
         });
         Path keys = folders.certificates(Service.GATEWAY);

@@ -85,20 +85,22 @@ record ServiceText(MachineFolders folders) {
     /**
      * A gateway.
      *
-     * @param resource id of the desktop that RDP clients get
-     * @param hasRdpPort whether it listens where RDP clients expect a desktop
+     * @param resource id of the desktop that RDP clients get by user name; empty for no port for them
      */
-    String gateway(String name, String resource, boolean hasRdpPort, Optional<Portal> portal, List<Address> brokers) {
-        String port = """
-                # Clients that connect to this port get the published desktop '%s'. Each further one needs its own port.
-                ports: ['0.0.0.0:%d=%s']
-                """.formatted(resource, RDP_PORT, resource);
+    String gateway(String name, Optional<String> resource, Optional<Portal> portal, List<Address> brokers) {
         return "# 'usher config sample gateway' explains all options. Restart usher-gateway.service after a change.\n"
-                + (hasRdpPort ? port : "")
+                + resource.map(ServiceText::rdpPort).orElse("")
                 + "gateway:\n  name: " + name + "\n"
                 + portal.map(wanted -> portal(wanted) + presentPortalResource()).orElse("")
                 + brokers(brokers)
                 + certificates(Service.GATEWAY);
+    }
+
+    private static String rdpPort(String resource) {
+        return """
+                # Clients that connect to this port get the published desktop '%s'. Each further one needs its own port.
+                ports: ['0.0.0.0:%d=%s']
+                """.formatted(resource, RDP_PORT, resource);
     }
 
     private static String portal(Portal portal) {

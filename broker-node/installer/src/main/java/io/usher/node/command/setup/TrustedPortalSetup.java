@@ -98,6 +98,11 @@ final class TrustedPortalSetup {
         return withCertificate(steps, command.folders());
     }
 
+    /** See {@link PortalSetup#obstacle}. */
+    Optional<String> obstacle() {
+        return portal.obstacle();
+    }
+
     /** Whether a portal is planned that listens on all addresses of the machine. */
     boolean listensEverywhere() {
         return planned.filter(present -> present.listen().isWildcard()).isPresent();

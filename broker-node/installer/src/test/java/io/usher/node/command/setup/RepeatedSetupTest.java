@@ -103,7 +103,7 @@ class RepeatedSetupTest {
     private String gatewayText() {
         PortalSetup.Portal portal = new PortalSetup.Portal(new Address("0.0.0.0", 443), List.of("desk.example"));
         return new ServiceText(folders)
-                .gateway("m1", "desktop", false, Optional.of(portal), List.of(new Address("127.0.0.1", 7400)));
+                .gateway("m1", Optional.empty(), Optional.of(portal), List.of(new Address("127.0.0.1", 7400)));
     }
 
     private static JoinTokenText token(ByteString authority) {
