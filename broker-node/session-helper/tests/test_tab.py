@@ -11,7 +11,7 @@ from unittest import mock
 
 from harness import TIMEOUT, HelperTest, until
 from usher_session.clipboard import MAX_COPIED_BYTES, MAX_PASTED_BYTES
-from usher_session.print_backend import save
+from usher_session.print_backend import FAILURE_MARKER, save
 from usher_session.printouts import SAVED, TAB_TIMEOUT, Printouts
 from usher_session.tab_channel import CONTROL, COPY, FROM_HOST, KEY_TIMEOUT, PASTE, TO_HOST, TabChannel
 from usher_session.user_files import ABANDONED_AFTER, PRINTOUTS, UPLOADS
@@ -47,8 +47,8 @@ class TabTest(HelperTest):
         self.channel.sendall(self.encode(kind, data, **fields))
         return self.reply()
 
-    def print(self, title, content=b"%PDF-1.7"):
-        save(io.BytesIO(content), title, self.home, self.home)
+    def print(self, title, content=b"%PDF-1.7", has_more=lambda: False):
+        save(io.BytesIO(content), title, self.home, self.home, has_more)
 
     def test_uploads_stay_in_their_folder_replace_nothing_and_leave_no_parts(self):
         self.connect()
@@ -166,6 +166,12 @@ class TabTest(HelperTest):
         with mock.patch("os.getuid", return_value=os.getuid() + 1), self.assertLogs():
             TabChannel(self.home / "api", self.fail).announce({})
         self.assertEqual(b"", self.enter(server.accept()[0]).recv(1))
+
+    def test_a_job_with_a_second_document_is_not_saved(self):
+        with self.assertRaisesRegex(ValueError, "more than one document"):
+            self.print("Letter", has_more=lambda: True)
+        self.assertEqual([], list((self.home / PRINTOUTS).iterdir()))
+        self.assertTrue((self.home / FAILURE_MARKER).exists())
 
     def test_the_user_is_told_about_a_printout_only_if_no_tab_has_seen_it(self):
         shown = []

@@ -6,6 +6,7 @@ import pwd
 import shutil
 import signal
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from typing import BinaryIO
 
@@ -29,11 +30,14 @@ def main(arguments: list[str]) -> int:
         if "CLASS" in os.environ:
             raise ValueError("this printer cannot be in a class, which may not authenticate users")
         user = pwd.getpwnam(arguments[1])
+        second_document = Path(os.environ["CUPS_REQUESTROOT"]) / f"d{int(arguments[0]):05}-002"
         with open(arguments[5], "rb") if len(arguments) > 5 else sys.stdin.buffer as job:
             os.initgroups(user.pw_name, user.pw_gid)
             os.setgid(user.pw_gid)
-            os.setuid(user.pw_uid)
-            save(job, arguments[2], Path(user.pw_dir), Path(f"/run/user/{user.pw_uid}"))
+            # Only root can look into the spool, and CUPS accepts further documents even while it prints a job.
+            os.setresuid(user.pw_uid, user.pw_uid, 0)
+            save(job, arguments[2], Path(user.pw_dir), Path(f"/run/user/{user.pw_uid}"),
+                 lambda: exists_for_root(second_document))
     except (OSError, KeyError, ValueError) as error:
         # All users can read the printer's state, so the file's name is left out.
         print("ERROR: cannot save the job:", error.strerror if isinstance(error, OSError) else error, file=sys.stderr)
@@ -41,13 +45,25 @@ def main(arguments: list[str]) -> int:
     return 0
 
 
-def save(job: BinaryIO, title: str, home: Path, runtime: Path) -> None:
+def exists_for_root(path: Path) -> bool:
+    user = os.geteuid()
+    os.seteuid(0)
+    try:
+        return path.exists()
+    finally:
+        os.seteuid(user)
+
+
+def save(job: BinaryIO, title: str, home: Path, runtime: Path, has_more: Callable[[], bool]) -> None:
     try:
         if job.read(len(_PDF)) != _PDF:
             raise ValueError("it is not a PDF, and CUPS did not convert it")
         with contextlib.closing(NewFile(home / PRINTOUTS)) as file:
             file.content.write(_PDF)
             shutil.copyfileobj(job, file.content)
+            # Some versions of CUPS let another user add one. Joined PDFs would show only the last, too.
+            if has_more():
+                raise ValueError("it has more than one document; print each by itself")
             file.publish((title.removesuffix(".pdf").strip(". ") or "printout") + ".pdf")
     except (OSError, ValueError):
         if runtime.is_dir():

@@ -64,6 +64,13 @@ class PrintStories {
         typeAs(ben, "echo text | lp -t letter");
 
         await().atMost(LIMIT).until(() -> Files.exists(printout(ben, "letter")));
+        assertThat(site.host().type("cat /etc/cups/cupsd.conf")).doesNotContain("<Policy usher>");
+
+        typeAs(ben, "lp -t two /etc/hostname /etc/hostname");
+        site.afterStory(() -> site.host().type("cancel -a -x"));
+
+        await().atMost(LIMIT).until(() -> site.host().type("lpstat -l -o").contains("more than one document"));
+        assertThat(printout(ben, "two")).doesNotExist();
     }
 
     private void typeAs(String user, String line) {

@@ -55,6 +55,9 @@ public final class PrintLimits {
             Optional<FileTime> activity = printer.isSetUp() ? Optional.of(printer.lastActivity()) : Optional.empty();
             if (activity.isPresent() && (active.isPresent() || !activity.equals(checked))) {
                 enforce();
+                if (checked.isEmpty()) {
+                    printer.retireNeedlessPolicy();
+                }
                 checked = activity;
             }
             isFailing = false;

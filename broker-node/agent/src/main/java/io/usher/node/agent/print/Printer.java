@@ -2,7 +2,9 @@ package io.usher.node.agent.print;
 
 import io.usher.node.agent.session.BoundedCommand;
 import io.usher.node.agent.session.SessionSourceException;
+import io.usher.node.files.AtomicFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +89,21 @@ public final class Printer {
                 }
             }
         }
+    }
+
+    /** Takes the {@link DomainPolicy} back from a CUPS that does not need it, as after an upgrade of either. */
+    void retireNeedlessPolicy() throws SessionSourceException, IOException {
+        Path file = root.resolve("etc/cups/cupsd.conf");
+        String configuration = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        if (!DomainPolicy.isIn(configuration) || DomainPolicy.isNeeded(root)) {
+            return;
+        }
+        var _ = cups("lpadmin", List.of("-p", NAME, "-o", "printer-op-policy=authenticated"));
+        // Not deleted: CUPS saves its printers late, and one whose policy is gone believes any user name.
+        AtomicFile.replaceDurably(file, next -> {
+            Files.writeString(next, DomainPolicy.restrictIn(configuration), StandardCharsets.ISO_8859_1);
+            AtomicFile.keepAccess(file, next);
+        });
     }
 
     private Path spool() {

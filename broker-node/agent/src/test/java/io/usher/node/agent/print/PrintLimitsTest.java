@@ -25,9 +25,11 @@ class PrintLimitsTest {
     private int listings;
     private PrintLimits limits;
     private Path spool;
+    private Path root;
 
     @BeforeEach
-    void setUp(@TempDir Path root) throws IOException {
+    void setUp(@TempDir Path folder) throws IOException {
+        root = folder;
         Files.createDirectories(root.resolve("usr/lib/cups/backend/usher"));
         spool = Files.createDirectories(root.resolve("var/spool/cups"));
         limits = new PrintLimits(new Printer(root, this::run), new Ticker() {
@@ -46,7 +48,7 @@ class PrintLimitsTest {
                     : String.join("\n", command.contains("completed") ? finished : pending);
         }
         done.add(
-                command.contains("cancel")
+                command.contains("cancel") || command.contains("lpadmin")
                         ? String.join(" ", command.subList(5, command.size()))
                         : "tell " + command.get(2));
         return "";
@@ -92,6 +94,43 @@ class PrintLimitsTest {
         limits.tick();
 
         assertThat(spool.toFile().list()).containsExactlyInAnyOrder("c00070", "d00007-001", "d00700-001");
+    }
+
+    @Test
+    void aCupsThatRecognizesOwnersWithADomainStopsTakingDocumentsFromAnyone() throws IOException {
+        Path configuration = installWithPolicy("2.4.10");
+
+        limits.tick();
+
+        assertThat(done).containsExactly("-p Usher-PDF -o printer-op-policy=authenticated");
+        assertThat(configuration).content().contains("<Policy usher>").doesNotContain("valid-user");
+    }
+
+    @Test
+    void theCupsOfDebian12KeepsThePolicy() throws IOException {
+        Path configuration = installWithPolicy("2.4.2");
+
+        limits.tick();
+
+        assertThat(done).isEmpty();
+        assertThat(configuration).content().contains("valid-user");
+    }
+
+    /** Returns cupsd.conf as release 1.0.0 left it. */
+    private Path installWithPolicy(String version) throws IOException {
+        Files.writeString(
+                Files.createDirectories(root.resolve("usr/sbin")).resolve("cupsd"), "CUPS/" + version + " IPP");
+        return Files.writeString(
+                Files.createDirectories(root.resolve("etc/cups")).resolve("cupsd.conf"), """
+                # Added by 'usher host setup'.
+                <Policy usher>
+                  <Limit Send-Document>
+                    AuthType Default
+                    Require valid-user
+                    Order deny,allow
+                  </Limit>
+                </Policy>
+                """);
     }
 
     @Test

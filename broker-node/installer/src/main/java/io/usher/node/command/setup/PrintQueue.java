@@ -1,8 +1,10 @@
 package io.usher.node.command.setup;
 
+import io.usher.node.agent.print.DomainPolicy;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.command.system.SystemPrograms;
 import io.usher.node.command.system.SystemdUnit;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,20 +18,9 @@ public record PrintQueue(MachineFolders folders, SystemPrograms programs) {
     /** In a line of lpstat, whose other words are translated. */
     private static final Pattern NAMED = Pattern.compile("(?i)(?<![\\w./-])" + NAME + "(?![\\w.@/-])");
 
-    private static final String POLICY_NAME = "usher";
-    private static final String POLICY_START = "# Added by 'usher host setup'.\n<Policy " + POLICY_NAME + ">\n";
-    private static final String SEND_RULE = """
-              <Limit Send-Document>
-                AuthType Default
-                Require valid-user
-                Order deny,allow
-              </Limit>
-            """;
     private static final Pattern NAME_WITH_DOMAIN = Pattern.compile("(?m)^[^:\n]*@");
     private static final Pattern SSSD_KEEPS_DOMAINS =
             Pattern.compile("(?im)^\\s*use_fully_qualified_names\\s*=\\s*true");
-    private static final Pattern OWN_POLICY = Pattern.compile("(?s)" + Pattern.quote(POLICY_START) + ".*?</Policy>\n");
-    private static final Pattern MODEL_POLICY = Pattern.compile("(?ims)^<Policy authenticated>\\s*\n(.*?)^</Policy>");
 
     /** Leaves other printers, and later changes to this one, as they are. */
     SetupStep add() {
@@ -77,28 +68,27 @@ public record PrintQueue(MachineFolders folders, SystemPrograms programs) {
         return Files.exists(path) ? SystemFiles.read(path) : "";
     }
 
-    /**
-     * Debian 12's CUPS drops the domain of {@code ben@corp.example} before it looks the account up, and then refuses
-     * ben as the owner of his own job. Hosts with such names need a policy that takes a document from any valid user.
-     */
     private boolean lacksPolicy() {
         boolean hasDomains = NAME_WITH_DOMAIN.matcher(text("etc/passwd")).find()
                 || SSSD_KEEPS_DOMAINS.matcher(text("etc/sssd/sssd.conf")).find();
         String cups = text("etc/cups/cupsd.conf");
-        return hasDomains
-                && !cups.contains(POLICY_START)
-                && MODEL_POLICY.matcher(cups).find();
+        try {
+            return hasDomains
+                    && !DomainPolicy.isIn(cups)
+                    && DomainPolicy.addTo(cups).isPresent()
+                    && DomainPolicy.isNeeded(folders.root());
+        } catch (IOException e) {
+            throw CommandFailedException.unusableFile(
+                    DomainPolicy.scheduler(folders.root()), e, "reinstall CUPS, and run 'usher host setup'");
+        }
     }
 
     private void addPolicy() {
         String before = SystemFiles.read(configuration());
-        String rules =
-                MODEL_POLICY.matcher(before).results().findFirst().orElseThrow().group(1);
-        String policy = POLICY_START + SEND_RULE + rules.replaceAll(" Send-Document\\b", "") + "</Policy>\n";
-        SystemFiles.write(configuration(), before.stripTrailing() + "\n" + policy, configuration());
+        SystemFiles.write(configuration(), DomainPolicy.addTo(before).orElseThrow(), configuration());
         try {
             new SystemdUnit("cups.service", programs).restart(true);
-            programs.run("lpadmin", "-h" + socket(), "-p" + NAME, "-oprinter-op-policy=" + POLICY_NAME);
+            programs.run("lpadmin", "-h" + socket(), "-p" + NAME, "-oprinter-op-policy=" + DomainPolicy.NAME);
         } catch (CommandFailedException e) {
             // The next attempt must not take the step for done.
             SystemFiles.write(configuration(), before, configuration());
@@ -193,9 +183,9 @@ public record PrintQueue(MachineFolders folders, SystemPrograms programs) {
             isQueueLeft = isRemovable
                     && programs.ask("lpadmin", "-h" + socket(), "-x" + NAME).isEmpty();
             // Without its policy a printer would fall back to the default one, which believes any name.
-            if (!isQueueLeft && text("etc/cups/cupsd.conf").contains(POLICY_START)) {
-                String rest =
-                        OWN_POLICY.matcher(SystemFiles.read(configuration())).replaceAll("");
+            String cups = text("etc/cups/cupsd.conf");
+            String rest = DomainPolicy.removeFrom(cups);
+            if (!isQueueLeft && !rest.equals(cups)) {
                 SystemFiles.write(configuration(), rest, configuration());
             }
             SystemFiles.delete(backend());

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts that already have printers, or a broken CUPS. The stories on Debian use the real one. */
 class PrintQueueTest {
+    private static final String ORIGINAL =
+            "<Policy authenticated>\n  <Limit Send-Document Hold-Job>\n  </Limit>\n</Policy>\n";
+
     @TempDir
     private Path folder;
 
@@ -65,19 +68,31 @@ class PrintQueueTest {
 
     @Test
     void aHostWhoseNamesHaveADomainGetsAPolicyUntilItLeaves() throws IOException {
-        String original = "<Policy authenticated>\n  <Limit Send-Document Hold-Job>\n  </Limit>\n</Policy>\n";
-        Path cups = machine.file("etc/cups/cupsd.conf", original);
+        Path cups = machine.file("etc/cups/cupsd.conf", ORIGINAL);
+        machine.file("usr/sbin/cupsd", "\0CUPS/2.4.2 IPP/2.1\0");
         machine.program("systemctl", "#!/bin/sh\n");
         run(List.of(queue.add()));
-        assertThat(cups).hasContent(original);
+        assertThat(cups).hasContent(ORIGINAL);
 
         machine.file("etc/sssd/sssd.conf", "[domain/corp.example]\nuse_fully_qualified_names = True\n");
         assertThat(run(List.of(queue.add()))).startsWith("done ");
         assertThat(run(List.of(queue.add()))).startsWith("as is ");
-        assertThat(cups).content().startsWith(original).contains("<Policy usher>", "<Limit Hold-Job>");
+        assertThat(cups).content().startsWith(ORIGINAL).contains("<Policy usher>", "<Limit Hold-Job>");
 
         run(queue.remove());
-        assertThat(cups).hasContent(original);
+        assertThat(cups).hasContent(ORIGINAL);
+    }
+
+    @Test
+    void aCupsThatRecognizesSuchOwnersGetsNoPolicy() throws IOException {
+        Path cups = machine.file("etc/cups/cupsd.conf", ORIGINAL);
+        machine.file("usr/sbin/cupsd", "\0CUPS/2.4.10 IPP/2.1\0");
+        machine.file("etc/passwd", "ben@corp.example:x:1001:1001::/home/ben:/bin/sh\n");
+        machine.program("systemctl", "#!/bin/sh\n");
+
+        run(List.of(queue.add()));
+
+        assertThat(cups).hasContent(ORIGINAL);
     }
 
     private static String run(List<SetupStep> steps) {
