@@ -1,6 +1,10 @@
 package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
+import io.usher.core.model.Range;
+import io.usher.core.model.UtcOffset;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.resource.FilterFacts;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.Transfer;
 import io.usher.core.model.security.GroupName;
@@ -26,6 +30,8 @@ import java.util.Optional;
  * @param useKnownGroups whether the groups of the user's latest sign-in count where the request has none
  * @param returnTo the only session that may be assigned; nothing is started in it. Never with a wait or a prelaunch
  * @param blockedTransfers the transfers that the caller blocks on the connection; must include those of the resource
+ * @param groupsUnknown whether the caller does not know the user's groups; never with groups
+ * @param offsets the present ones of the time zones that rules name; the time in any other zone is unknown
  */
 public record AssignSession(
         UserName user,
@@ -36,7 +42,9 @@ public record AssignSession(
         boolean prelaunch,
         @AddedLater(level = 3) boolean useKnownGroups,
         @AddedLater(level = 4) Optional<ReturnTarget> returnTo,
-        @AddedLater(level = 4) List<Transfer> blockedTransfers)
+        @AddedLater(level = 4) List<Transfer> blockedTransfers,
+        @AddedLater(level = 7) boolean groupsUnknown,
+        @AddedLater(level = 7) List<UtcOffset> offsets)
         implements Command {
 
     /** Shortest wait; anything shorter counts as none. */
@@ -52,6 +60,11 @@ public record AssignSession(
     public AssignSession {
         groups = requireGroups(groups);
         blockedTransfers = Transfer.sorted(blockedTransfers);
+        Range.require("number of time zones", offsets.size(), 0, UtcOffset.MAX_OFFSETS);
+        offsets = List.copyOf(offsets);
+        if (groupsUnknown && !groups.isEmpty()) {
+            throw new IllegalArgumentException("groups must be empty if they are unknown");
+        }
         mayWait.ifPresent(AssignSession::requireWait);
         if (prelaunch && mayWait.isPresent()) {
             throw new IllegalArgumentException("a prelaunched session cannot wait in the queue");
@@ -60,6 +73,31 @@ public record AssignSession(
             throw new IllegalArgumentException(
                     "reconnecting to a named session cannot be combined with a wait or a prelaunch");
         }
+    }
+
+    /** A request with the content of feature level 6. */
+    public AssignSession(
+            UserName user,
+            ResourceId resource,
+            ClientInfo client,
+            List<GroupName> groups,
+            Optional<Duration> mayWait,
+            boolean prelaunch,
+            boolean useKnownGroups,
+            Optional<ReturnTarget> returnTo,
+            List<Transfer> blockedTransfers) {
+        this(
+                user,
+                resource,
+                client,
+                groups,
+                mayWait,
+                prelaunch,
+                useKnownGroups,
+                returnTo,
+                blockedTransfers,
+                false,
+                List.of());
     }
 
     /** A request that does not fall back on the user's known groups. */
@@ -91,7 +129,9 @@ public record AssignSession(
 
     /** The request of a waiting user, to be decided again. Its transfers were checked when it began to wait. */
     public static AssignSession of(SessionRequest request) {
-        return new AssignSession(request.user(), request.resource(), request.client(), request.groups()).blockingAll();
+        return new AssignSession(request.user(), request.resource(), request.client(), request.groups())
+                .blockingAll()
+                .with(request.groupsUnknown(), request.offsets());
     }
 
     /** The same request with another spelling of the user's name. */
@@ -107,23 +147,62 @@ public record AssignSession(
                         prelaunch,
                         useKnownGroups,
                         returnTo,
-                        blockedTransfers);
+                        blockedTransfers,
+                        groupsUnknown,
+                        offsets);
     }
 
     /** The same request with the groups that the site knows. */
     public AssignSession in(List<GroupName> known) {
-        return new AssignSession(user, resource, client, known, mayWait, prelaunch, false, returnTo, blockedTransfers);
+        return new AssignSession(
+                user, resource, client, known, mayWait, prelaunch, false, returnTo, blockedTransfers, false, offsets);
+    }
+
+    /** The same request with other content of feature level 7. */
+    public AssignSession with(boolean areGroupsUnknown, List<UtcOffset> present) {
+        return new AssignSession(
+                user,
+                resource,
+                client,
+                groups,
+                mayWait,
+                prelaunch,
+                useKnownGroups,
+                returnTo,
+                blockedTransfers,
+                areGroupsUnknown,
+                present);
+    }
+
+    /** The request as a site of this level takes it, with the offsets of the zones in its rules. */
+    public AssignSession forSite(FeatureLevel level, List<UtcOffset> present) {
+        return with(groupsUnknown && level.covers(FeatureLevel.UNKNOWN_DENIES), present);
     }
 
     /** The same request from a caller that blocks whatever a resource asks for. */
     public AssignSession blockingAll() {
         return new AssignSession(
-                user, resource, client, groups, mayWait, prelaunch, useKnownGroups, returnTo, Transfer.ALL);
+                user,
+                resource,
+                client,
+                groups,
+                mayWait,
+                prelaunch,
+                useKnownGroups,
+                returnTo,
+                Transfer.ALL,
+                groupsUnknown,
+                offsets);
     }
 
     /** The request without the time that it may wait. */
     public SessionRequest sessionRequest() {
-        return new SessionRequest(user, resource, client, groups);
+        return new SessionRequest(user, resource, client, groups, groupsUnknown, offsets);
+    }
+
+    /** What access rules compare. */
+    public FilterFacts.Requester requester() {
+        return new FilterFacts.Requester(user, groups, client, groupsUnknown, offsets);
     }
 
     /**
@@ -168,10 +247,18 @@ public record AssignSession(
         return true;
     }
 
-    /** Also clears useKnownGroups, since stored fingerprints were computed without it. */
+    @Override
+    public FeatureLevel needs() {
+        if (!offsets.isEmpty()) {
+            return FeatureLevel.ZONED_TIME_RULES;
+        }
+        return groupsUnknown ? FeatureLevel.UNKNOWN_DENIES : FeatureLevel.FIRST;
+    }
+
+    /** Also clears useKnownGroups and groupsUnknown, since stored fingerprints were computed without them. */
     @Override
     public Command asked() {
-        return client.address().isEmpty() && !useKnownGroups
+        return client.address().isEmpty() && !useKnownGroups && !groupsUnknown && offsets.isEmpty()
                 ? this
                 : new AssignSession(
                         user,

@@ -1,7 +1,7 @@
 package io.usher.core.command;
 
 import io.usher.core.model.Range;
-import io.usher.core.model.power.UtcOffset;
+import io.usher.core.model.UtcOffset;
 import java.util.List;
 
 /**
@@ -12,10 +12,8 @@ import java.util.List;
  */
 public record ReviewPower(List<UtcOffset> offsets) implements Command {
 
-    private static final int MAX_OFFSETS = 1_000;
-
     public ReviewPower {
-        Range.require("number of time zones", offsets.size(), 0, MAX_OFFSETS);
+        Range.require("number of time zones", offsets.size(), 0, UtcOffset.MAX_OFFSETS);
         offsets = List.copyOf(offsets);
     }
 

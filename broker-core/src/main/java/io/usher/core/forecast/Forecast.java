@@ -12,6 +12,7 @@ import io.usher.core.command.RefusalReason;
 import io.usher.core.command.Reply;
 import io.usher.core.command.UpdatePool;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.UtcOffset;
 import io.usher.core.model.decision.Decision;
 import io.usher.core.model.decision.DecisionRule;
 import io.usher.core.model.host.Host;
@@ -45,11 +46,13 @@ public final class Forecast {
     }
 
     private final Broker copy;
+    private final List<UtcOffset> offsets;
     private final Map<DecisionRule, Integer> granted = new EnumMap<>(DecisionRule.class);
     private final Map<RefusalReason, Integer> refused = new EnumMap<>(RefusalReason.class);
     private final Map<Telling, Decision> telling = new EnumMap<>(Telling.class);
 
-    private Forecast(StateImage image) {
+    private Forecast(StateImage image, List<UtcOffset> offsets) {
+        this.offsets = List.copyOf(offsets);
         copy = Broker.restore(image);
     }
 
@@ -63,9 +66,10 @@ public final class Forecast {
      * Computes a forecast.
      *
      * @param image the state to begin with; unchanged afterwards
+     * @param offsets the present ones of the time zones that rules name
      */
-    public static Result of(StateImage image, Question question) {
-        return new Forecast(image).answer(question);
+    public static Result of(StateImage image, Question question, List<UtcOffset> offsets) {
+        return new Forecast(image, offsets).answer(question);
     }
 
     private Result answer(Question question) {
@@ -135,7 +139,7 @@ public final class Forecast {
     }
 
     private void logOn(AssignSession command) {
-        Reply reply = tell(command.blockingAll());
+        Reply reply = tell(command.blockingAll().forSite(copy.view().featureLevel(), offsets));
         Optional<Decision> decision = copy.view().decision(copy.view().applied());
         if (reply instanceof Granted grant) {
             granted.merge(grant.rule(), 1, Integer::sum);

@@ -2,6 +2,8 @@ package io.usher.core.forecast;
 
 import io.usher.core.command.AssignSession;
 import io.usher.core.model.security.UserName;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A number of users who log on, one after the other.
@@ -24,7 +26,18 @@ public record Logons(AssignSession example, int count) {
 
     /** The request of the nth user, from 1 on. */
     AssignSession nth(int n) {
-        return new AssignSession(nameOf(example, count, n), example.resource(), example.client(), example.groups());
+        return new AssignSession(
+                nameOf(example, count, n),
+                example.resource(),
+                example.client(),
+                example.groups(),
+                Optional.empty(),
+                false,
+                example.useKnownGroups(),
+                Optional.empty(),
+                List.of(),
+                example.groupsUnknown(),
+                List.of());
     }
 
     private static UserName nameOf(AssignSession example, int count, int n) {

@@ -111,7 +111,7 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
         GroupNames rule = site().filter(site -> !requester.groups().isEmpty())
                 .map(site -> GroupNames.of(site, sourceName(requester).value()))
                 .orElseGet(() -> GroupNames.withoutDomains(names()));
-        return FilterFacts.of(rule, GroupMatch.of(featureLevel(), securitySettings()), requester, now);
+        return FilterFacts.of(rule, GroupMatch.of(featureLevel(), securitySettings()), requester, now, featureLevel());
     }
 
     /** An RDP client chooses its user's domain, so groups from a sign-in go with the name of that sign-in. */
@@ -178,6 +178,18 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
 
     /** Live view. */
     Collection<Resource> resources();
+
+    /** The resources whose own settings block a transfer, by id. */
+    default Collection<Resource> blockingResources() {
+        return resources().stream()
+                .filter(resource -> !resource.settings().blockedTransfers().isEmpty())
+                .toList();
+    }
+
+    /** The time zones that access rules name, in order. */
+    default List<String> ruleZones() {
+        return stored().ruleZones();
+    }
 
     Optional<Folder> folder(FolderId id);
 

@@ -224,7 +224,7 @@ final class EventApplier implements EventHandler {
         ResourceId id = event.resource().id();
         state.waiting.resourceChanged(
                 id, state.poolsOf(id), event.resource().settings().pools());
-        Optional<Resource> before = Optional.ofNullable(state.resources.put(id, event.resource()));
+        Optional<Resource> before = state.put(event.resource());
         // A former rule of that id may have been of another kind.
         if (before.filter(resource -> resource.kind() == event.resource().kind())
                 .isEmpty()) {
@@ -234,18 +234,18 @@ final class EventApplier implements EventHandler {
 
     @Override
     public void handle(ResourceDeleted event) {
-        state.resources.remove(event.resource());
+        state.remove(event.resource());
         state.timeLogOffs(state.sessions.of(event.resource()));
     }
 
     @Override
     public void handle(FolderChanged event) {
-        state.folders.put(event.folder().id(), event.folder());
+        state.put(event.folder());
     }
 
     @Override
     public void handle(FolderDeleted event) {
-        state.folders.remove(event.folder());
+        state.remove(event.folder());
     }
 
     @Override

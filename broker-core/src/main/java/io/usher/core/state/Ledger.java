@@ -31,8 +31,8 @@ public final class Ledger {
             state.pools.put(pool.id(), pool);
             state.bindings.poolChanged(pool.id());
         });
-        image.resources().forEach(resource -> state.resources.put(resource.id(), resource));
-        image.folders().forEach(folder -> state.folders.put(folder.id(), folder));
+        image.resources().forEach(state::put);
+        image.folders().forEach(state::put);
         image.hosts().forEach(state.hosts::put);
         image.sessions().forEach(state.sessions::restore);
         image.bindings().forEach(state.bindings::put);

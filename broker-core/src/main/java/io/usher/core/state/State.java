@@ -11,6 +11,7 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolScaling;
 import io.usher.core.model.pool.ScalingAdvice;
+import io.usher.core.model.resource.Filter;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.Resource;
@@ -44,6 +45,7 @@ public final class State implements BrokerView {
     final SortedMap<BrokerId, BrokerProfile> brokers = new TreeMap<>();
     final SortedMap<PoolId, Pool> pools = new TreeMap<>();
     final SortedMap<ResourceId, Resource> resources = new TreeMap<>();
+    private final ResourceIndex resourceIndex = new ResourceIndex();
     final SortedMap<FolderId, Folder> folders = new TreeMap<>();
     final SortedMap<PoolId, HostId> cursors = new TreeMap<>();
     final SortedMap<PoolId, PoolScaling> scalings = new TreeMap<>();
@@ -128,6 +130,42 @@ public final class State implements BrokerView {
     @Override
     public Collection<Resource> resources() {
         return resources.values();
+    }
+
+    @Override
+    public Collection<Resource> blockingResources() {
+        return resourceIndex.blocking();
+    }
+
+    @Override
+    public List<String> ruleZones() {
+        return resourceIndex.zones();
+    }
+
+    /** Returns the resource that it replaces. */
+    Optional<Resource> put(Resource resource) {
+        Optional<Resource> before = Optional.ofNullable(resources.put(resource.id(), resource));
+        resourceIndex.replace(before, Optional.of(resource));
+        return before;
+    }
+
+    void remove(ResourceId id) {
+        resourceIndex.replace(Optional.ofNullable(resources.remove(id)), Optional.empty());
+    }
+
+    void put(Folder folder) {
+        resourceIndex.replaceFilter(
+                filterOf(folder.id()), Optional.of(folder.settings().filter()));
+        folders.put(folder.id(), folder);
+    }
+
+    void remove(FolderId id) {
+        resourceIndex.replaceFilter(filterOf(id), Optional.empty());
+        folders.remove(id);
+    }
+
+    private Optional<Filter> filterOf(FolderId id) {
+        return folder(id).map(folder -> folder.settings().filter());
     }
 
     @Override

@@ -234,7 +234,7 @@ class ForecastTest {
     void saysWhatCannotBeSupposed() {
         Question nobody = question(Optional.empty(), new Supposition.HostLost(new HostId("h9")));
 
-        assertThat(Forecast.of(broker.image(), nobody))
+        assertThat(Forecast.of(broker.image(), nobody, List.of()))
                 .asInstanceOf(type(Impossible.class))
                 .extracting(impossible -> impossible.refusal().reason())
                 .isEqualTo(RefusalReason.HOST_NOT_FOUND);
@@ -250,7 +250,7 @@ class ForecastTest {
     }
 
     private ForecastResult foreseen(Question question) {
-        return (ForecastResult) Forecast.of(broker.image(), question);
+        return (ForecastResult) Forecast.of(broker.image(), question, List.of());
     }
 
     private static Question question(Optional<Logons> logons, Supposition... suppositions) {

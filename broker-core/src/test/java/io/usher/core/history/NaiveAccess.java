@@ -9,6 +9,7 @@ import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceState;
+import io.usher.core.model.resource.Transfer;
 import io.usher.core.state.StateImage;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -19,6 +20,7 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +33,8 @@ import java.util.regex.Pattern;
  * {@code OffsetDateTime}. Shares nothing with the core's own matching.
  */
 final class NaiveAccess {
+
+    private static final String ADDRESS = "[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*";
 
     private NaiveAccess() {}
 
@@ -62,7 +66,7 @@ final class NaiveAccess {
             String rule = "-";
             FilterEffect effect = filter.otherwise();
             for (int r = filter.rules().size() - 1; r >= 0; r--) {
-                if (isAbout(filter.rules().get(r), command, millis)) {
+                if (isAbout(filter.rules().get(r), command, millis, image)) {
                     rule = filter.rules().get(r).id();
                     effect = filter.rules().get(r).effect();
                 }
@@ -90,16 +94,43 @@ final class NaiveAccess {
         return path;
     }
 
-    private static boolean isAbout(FilterRule rule, AssignSession command, long millis) {
+    private static boolean isAbout(FilterRule rule, AssignSession command, long millis, StateImage image) {
         boolean about = true;
         for (Criterion criterion : rule.criteria()) {
             boolean some = false;
             for (String object : criterion.objects()) {
                 some |= isAs(criterion, object, command, millis);
             }
-            about &= criterion.negated() ? !some : some;
+            boolean isOpen = isAtLevel7(image) && isUnknown(criterion, command);
+            about &= isOpen ? rule.effect() == FilterEffect.DENY : criterion.negated() != some;
         }
         return about;
+    }
+
+    private static boolean isAtLevel7(StateImage image) {
+        return image.site().filter(site -> site.featureLevel().value() >= 7).isPresent();
+    }
+
+    private static boolean isUnknown(Criterion criterion, AssignSession command) {
+        return switch (criterion.kind()) {
+            case GROUP -> command.groupsUnknown();
+            case CLIENT_NAME -> command.client().name().isEmpty();
+            case CLIENT_OS -> command.client().operatingSystem().isEmpty();
+            case CLIENT_ADDRESS -> !command.client().address().matches(ADDRESS);
+            case USER, GATEWAY, TIME -> false;
+        };
+    }
+
+    /** Its own blocks, and from level 7 on those of every resource with which it shares a pool. */
+    static List<Transfer> blocked(StateImage image, Resource resource) {
+        return image.resources().stream()
+                .filter(other -> other.equals(resource)
+                        || (isAtLevel7(image)
+                                && !Collections.disjoint(
+                                        other.settings().pools(),
+                                        resource.settings().pools())))
+                .flatMap(other -> other.settings().blockedTransfers().stream())
+                .toList();
     }
 
     private static boolean isAs(Criterion criterion, String object, AssignSession command, long millis) {
@@ -123,7 +154,7 @@ final class NaiveAccess {
     }
 
     private static boolean isIn(String network, String actual) {
-        if (!actual.matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*")) {
+        if (!actual.matches(ADDRESS)) {
             return false;
         }
         String[] parts = network.split("/", -1);

@@ -64,7 +64,7 @@ final class NaiveAssignment {
         if (word.filter(said -> said.endsWith("DENY")).isPresent()) {
             return new Refused(RefusalReason.ACCESS_DENIED);
         }
-        if (!command.blockedTransfers().containsAll(resource.get().settings().blockedTransfers())) {
+        if (!command.blockedTransfers().containsAll(NaiveAccess.blocked(image, resource.get()))) {
             return new Refused(RefusalReason.BROWSER_REQUIRED);
         }
         if (command.returnTo().isPresent()) {

@@ -10,6 +10,7 @@ import io.usher.core.event.Event.QueueLeft;
 import io.usher.core.event.Event.SessionChanged;
 import io.usher.core.event.SessionChange;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.KnownGroups;
@@ -84,7 +85,10 @@ record Transition(Step step, StateImage before, Outcome outcome, StateImage afte
 
     /** The request with the groups that count. */
     AssignSession withGroups(AssignSession command) {
-        AssignSession counting = command;
+        boolean isUnknown = command.useKnownGroups()
+                && command.groups().isEmpty()
+                && view.featureLevel().covers(FeatureLevel.UNKNOWN_DENIES);
+        AssignSession counting = isUnknown ? command.with(true, command.offsets()) : command;
         for (KnownGroups known : before.security().knownGroups()) {
             if (command.useKnownGroups()
                     && command.groups().isEmpty()

@@ -3,6 +3,7 @@ package io.usher.core.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.usher.core.model.power.ScheduledMinimum;
 import io.usher.core.model.resource.Criterion;
 import io.usher.core.model.resource.CriterionKind;
 import io.usher.core.model.resource.Filter;
@@ -119,7 +120,18 @@ class FilterWordsTest {
         "fri-mon 00:00-24:00 utc, 2026-11-24T00:00:00Z, false",
         "tue 00:00-24:00 -14:00, 2026-11-24T13:59:59Z, false",
         "tue 00:00-24:00 -14:00, 2026-11-25T13:59:59Z, true",
-        "daily 12:00-12:01 utc, 2026-11-23T12:00:30Z, true"
+        "daily 12:00-12:01 utc, 2026-11-23T12:00:30Z, true",
+        "mon-fri utc, 2026-11-27T23:59:59Z, true",
+        "mon-fri utc, 2026-11-28T00:00:00Z, false",
+        "2027-04-01..2027-07-31 +02:00, 2027-03-31T21:59:59Z, false",
+        "2027-04-01..2027-07-31 +02:00, 2027-03-31T22:00:00Z, true",
+        "..2027-07-31 +02:00, 2027-07-31T21:59:59Z, true",
+        "..2027-07-31 +02:00, 2027-07-31T22:00:00Z, false",
+        "2028-02-29.. utc, 2028-02-28T23:59:59Z, false",
+        "2028-02-29.. utc, 2040-01-01T00:00:00Z, true",
+        "2027-05-06 22:00-02:00 utc, 2027-05-07T01:59:00Z, true",
+        "2027-05-06 22:00-02:00 utc, 2027-05-06T01:59:00Z, false",
+        "12-24..01-01 utc, 2031-01-01T12:00:00Z, true"
     })
     void knowsTheTimesOfTheWeek(String window, Instant time, boolean expected) {
         assertThat(new TimeWindow(window).contains(new LogTime(time.toEpochMilli())))
@@ -145,7 +157,14 @@ class FilterWordsTest {
                 "mon-tue-wed 08:00-18:00 utc",
                 "mon 08:60-18:00 utc",
                 "mon 08:00-18:00 +14:01",
-                "mon 08:00-18:00 Europe/Berlin",
+                "mon 08:00-18:00 Europe/Berlin,",
+                "mon 08:00-18:00 Europe/Berlin utc",
+                "2027-07-31",
+                "2027-02-29 utc",
+                "2027-07-31..2027-04-01 utc",
+                "31.07.2027 utc",
+                ".. utc",
+                "..07-31 utc",
                 "mon, 08:00-18:00 utc",
                 "mon 08:00-08:00 utc",
                 "mon  08:00-18:00 utc",
@@ -154,6 +173,12 @@ class FilterWordsTest {
             })
     void keepsOutWhatIsNoTimeOfTheWeek(String window) {
         assertThatIllegalArgumentException().isThrownBy(() -> new TimeWindow(window));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mon-fri", "2027-05-06 08:00-18:00"})
+    void aScheduledMinimumTakesOnlyWeeklyTimes(String window) {
+        assertThatIllegalArgumentException().isThrownBy(() -> new ScheduledMinimum(window, 1));
     }
 
     @Test

@@ -270,6 +270,11 @@ final class SampleBroker implements AutoCloseable {
         }
 
         @Override
+        public List<String> ruleZones() {
+            return broker.ruleZones();
+        }
+
+        @Override
         public NameForm names() {
             return broker.names();
         }

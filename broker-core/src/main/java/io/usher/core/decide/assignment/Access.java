@@ -6,7 +6,6 @@ import io.usher.core.model.resource.Filter;
 import io.usher.core.model.resource.FilterEffect;
 import io.usher.core.model.resource.FilterFacts;
 import io.usher.core.model.resource.FilterFinding;
-import io.usher.core.model.resource.FilterRule;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.Resource;
@@ -83,11 +82,7 @@ public record Access(
 
     private static void ask(Filter filter, Optional<FolderId> folder, FilterFacts facts, List<FilterFinding> findings) {
         if (!filter.equals(Filter.NONE)) {
-            Optional<FilterRule> rule = filter.ruleFor(facts);
-            findings.add(new FilterFinding(
-                    folder,
-                    rule.map(FilterRule::id),
-                    rule.map(FilterRule::effect).orElse(filter.otherwise())));
+            findings.add(filter.findingFor(facts, folder));
         }
     }
 

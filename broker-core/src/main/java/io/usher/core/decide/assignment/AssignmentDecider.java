@@ -13,11 +13,11 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.decision.Decision;
 import io.usher.core.model.decision.DecisionRule;
 import io.usher.core.model.decision.Refused;
-import io.usher.core.model.resource.FilterFacts;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceState;
 import io.usher.core.model.security.KnownGroups;
 import io.usher.core.state.BrokerView;
+import io.usher.core.state.PoolBlocks;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,7 +57,8 @@ public final class AssignmentDecider {
                 .filter(known -> !known.isOver(context.now()))
                 .filter(known -> counts(known, command))
                 .map(known -> command.in(known.groups()))
-                .orElse(command);
+                .orElseGet(
+                        () -> command.with(view.featureLevel().covers(FeatureLevel.UNKNOWN_DENIES), command.offsets()));
     }
 
     /** Groups from a host of another pool count only against the user. */
@@ -69,11 +70,7 @@ public final class AssignmentDecider {
     }
 
     private Access accessOf(AssignSession command, Resource resource) {
-        return Access.of(
-                view,
-                resource,
-                view.factsOf(
-                        new FilterFacts.Requester(command.user(), command.groups(), command.client()), context.now()));
+        return Access.of(view, resource, view.factsOf(command.requester(), context.now()));
     }
 
     private Decision explained(AssignSession command, Refusal refusal, List<Event> events) {
@@ -108,7 +105,7 @@ public final class AssignmentDecider {
     }
 
     private Ruling enter(AssignSession command, Resource resource, Access access) {
-        if (!command.blockedTransfers().containsAll(resource.settings().blockedTransfers())) {
+        if (!command.blockedTransfers().containsAll(PoolBlocks.of(view).effective(resource))) {
             return Ruling.refuse(RefusalReason.BROWSER_REQUIRED, "resource", resource.id());
         }
         if (command.returnTo().isPresent()) {

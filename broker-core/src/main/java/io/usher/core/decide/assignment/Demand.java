@@ -63,8 +63,8 @@ public record Demand(
         }
         return latest.values().stream().flatMap(decision -> {
             Refused refused = decision.refused().orElseThrow();
-            SessionRequest request =
-                    new SessionRequest(decision.user(), decision.resource(), refused.client(), List.of());
+            SessionRequest request = new SessionRequest(
+                    decision.user(), decision.resource(), refused.client(), List.of(), false, List.of());
             return of(view, request, decision.time(), Optional.empty()).stream();
         });
     }

@@ -2,6 +2,7 @@ package io.usher.core.model.power;
 
 import io.usher.core.model.LogTime;
 import io.usher.core.model.Range;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.resource.TimeWindow;
 
 /**
@@ -33,6 +34,10 @@ public record ScheduledMinimum(String window, int hosts) {
     }
 
     private static TimeWindow parsed(String window) {
-        return new TimeWindow(window + " utc");
+        TimeWindow parsed = new TimeWindow(window + " utc");
+        if (!parsed.needs().equals(FeatureLevel.FIRST)) {
+            throw new IllegalArgumentException("expected days of the week and times");
+        }
+        return parsed;
     }
 }

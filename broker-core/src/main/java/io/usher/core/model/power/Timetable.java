@@ -3,6 +3,7 @@ package io.usher.core.model.power;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.Range;
+import io.usher.core.model.UtcOffset;
 import io.usher.core.model.broker.FeatureLevel;
 import java.util.List;
 
@@ -19,13 +20,11 @@ public record Timetable(String zone, List<ScheduledMinimum> minimums, List<Holid
     /** No minimum at any time. */
     public static final Timetable NONE = new Timetable("", List.of(), List.of());
 
-    static final int MAX_ZONE = 64;
-
     private static final int MAX_MINIMUMS = 32;
     private static final int MAX_HOLIDAYS = 128;
 
     public Timetable {
-        Identifier.requireText("zone", zone, MAX_ZONE);
+        Identifier.requireText("zone", zone, UtcOffset.MAX_ZONE);
         Range.require("number of scheduled minimums", minimums.size(), 0, MAX_MINIMUMS);
         Range.require("number of holidays", holidays.size(), 0, MAX_HOLIDAYS);
         minimums = List.copyOf(minimums);

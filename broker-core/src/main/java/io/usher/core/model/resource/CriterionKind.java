@@ -17,6 +17,6 @@ public enum CriterionKind {
     CLIENT_ADDRESS,
     /** Patterns of the gateway's name, see {@link NamePattern}. */
     GATEWAY,
-    /** Times of the week, see {@link TimeWindow}. */
+    /** Days and times, see {@link TimeWindow}. */
     TIME
 }

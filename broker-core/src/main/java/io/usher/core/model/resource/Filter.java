@@ -1,8 +1,10 @@
 package io.usher.core.model.resource;
 
 import io.usher.core.model.Range;
+import io.usher.core.model.broker.FeatureLevel;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Access rules of a resource or a folder: the first rule that matches the client decides, otherwise the default.
@@ -37,5 +39,37 @@ public record Filter(List<FilterRule> rules, FilterEffect otherwise) {
     /** The rule that decides about a client; empty when none matches and the default decides. */
     public Optional<FilterRule> ruleFor(FilterFacts facts) {
         return rules.stream().filter(rule -> rule.isAbout(facts)).findFirst();
+    }
+
+    /**
+     * Decides about a client.
+     *
+     * @param owner the folder that has this filter; empty for a resource
+     */
+    public FilterFinding findingFor(FilterFacts facts, Optional<FolderId> owner) {
+        Optional<FilterRule> rule = ruleFor(facts);
+        FilterEffect effect = rule.map(FilterRule::effect).orElse(otherwise);
+        List<CriterionKind> unknown = effect == FilterEffect.ALLOW
+                ? List.of()
+                : rules.stream()
+                        .limit(rule.map(found -> rules.indexOf(found) + 1).orElse(rules.size()))
+                        .flatMap(asked -> asked.unknownIn(facts))
+                        .distinct()
+                        .toList();
+        return new FilterFinding(owner, rule.map(FilterRule::id), effect, unknown);
+    }
+
+    /** The time zones that its rules name, with repetitions. */
+    public Stream<String> zones() {
+        return windows().flatMap(window -> window.zone().stream());
+    }
+
+    /** The feature level at which a command may contain it. */
+    public FeatureLevel needs() {
+        return windows().map(TimeWindow::needs).max(FeatureLevel::compareTo).orElse(FeatureLevel.FIRST);
+    }
+
+    private Stream<TimeWindow> windows() {
+        return rules.stream().flatMap(rule -> rule.criteria().stream()).flatMap(Criterion::windows);
     }
 }

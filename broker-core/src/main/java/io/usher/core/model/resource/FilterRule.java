@@ -3,6 +3,7 @@ package io.usher.core.model.resource;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.Range;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One rule of a {@link Filter}: its criteria, and its effect on clients that meet them.
@@ -24,5 +25,14 @@ public record FilterRule(String id, FilterEffect effect, List<Criterion> criteri
 
     boolean isAbout(FilterFacts facts) {
         return criteria.stream().allMatch(criterion -> criterion.isMetBy(facts, effect));
+    }
+
+    /** The unknown facts that keep it undecided; none if a known fact already rules it out. */
+    Stream<CriterionKind> unknownIn(FilterFacts facts) {
+        boolean isOpen =
+                criteria.stream().allMatch(criterion -> criterion.isUnknown(facts) || criterion.isMetBy(facts, effect));
+        return criteria.stream()
+                .filter(criterion -> isOpen && criterion.isUnknown(facts))
+                .map(Criterion::kind);
     }
 }

@@ -1,33 +1,38 @@
 package io.usher.core.model.resource;
 
+import io.usher.core.model.DateRange;
 import io.usher.core.model.Digits;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.UtcOffset;
+import io.usher.core.model.broker.FeatureLevel;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * A weekly time window: {@code mon-fri 08:00-18:00 +01:00}, {@code sat,sun 22:00-06:00 utc}, {@code daily 00:00-24:00
- * utc}. The end does not belong to the window; one that ends before it begins continues past midnight and belongs to
- * the day on which it began.
+ * Days and times in a time zone: {@code mon-fri 08:00-18:00 Europe/Berlin}, {@code sat,sun 22:00-06:00 +01:00},
+ * {@code 2027-04-01..2027-07-31 utc}. Without times it covers whole days. The end time does not belong to the window;
+ * one that ends before it begins continues past midnight and belongs to the day on which it began.
  *
- * <p>The offset from UTC is stated and fixed. A named zone would need tables of daylight saving time, which change with
- * the JDK: brokers with different tables would decide differently from the same log.
- *
- * @param value days, times and offset, separated by single spaces
+ * @param value days of the week or dates, times if any, and a zone or a fixed offset, separated by single spaces
  */
 public record TimeWindow(String value) {
 
     /** Longest window in characters. */
-    public static final int MAX_LENGTH = 64;
+    public static final int MAX_LENGTH = 128;
 
+    private static final int MAX_LENGTH_OF_LEVEL_6 = 64;
+    private static final Pattern ZONE = Pattern.compile("[A-Za-z][A-Za-z0-9/_+-]{0," + (UtcOffset.MAX_ZONE - 1) + "}");
+    private static final String UTC = "utc";
     private static final List<String> DAYS = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
     private static final int MINUTES_OF_HOUR = 60;
     private static final int MINUTES_OF_DAY = 24 * MINUTES_OF_HOUR;
-    private static final int MINUTES_OF_WEEK = 7 * MINUTES_OF_DAY;
     private static final int LARGEST_OFFSET = 14 * MINUTES_OF_HOUR;
     /** 1970-01-01 was a Thursday. */
-    private static final int FIRST_MINUTE_OF_LOG_TIME = 3 * MINUTES_OF_DAY;
+    private static final int FIRST_DAY_OF_LOG_TIME = 3;
 
+    private static final int SECONDS_OF_MINUTE = 60;
     private static final int MILLIS_OF_MINUTE = 60_000;
 
     public TimeWindow {
@@ -35,47 +40,88 @@ public record TimeWindow(String value) {
         Parts.of(value);
     }
 
-    /** Whether the moment lies in the window. */
-    public boolean contains(LogTime time) {
-        Parts parts = Parts.of(value);
-        long minutes = Math.floorDiv(time.epochMillis(), (long) MILLIS_OF_MINUTE) + parts.offset();
-        int ofWeek = (int) Math.floorMod(minutes + FIRST_MINUTE_OF_LOG_TIME, (long) MINUTES_OF_WEEK);
-        int today = ofWeek / MINUTES_OF_DAY;
-        int now = ofWeek % MINUTES_OF_DAY;
-        if (parts.from() < parts.to()) {
-            return parts.isOn(today) && now >= parts.from() && now < parts.to();
-        }
-        int yesterday = (today + DAYS.size() - 1) % DAYS.size();
-        return (parts.isOn(today) && now >= parts.from()) || (parts.isOn(yesterday) && now < parts.to());
+    /** The named zone, whose offset the core has to be told; empty for a fixed offset. */
+    public Optional<String> zone() {
+        return Parts.of(value).zone();
     }
 
-    /** Whether the window began on the day before this moment, which lies in it. */
+    /** Below feature level 7, a window has days of the week, times and a fixed offset. */
+    public FeatureLevel needs() {
+        Parts parts = Parts.of(value);
+        boolean isNew = parts.zone().isPresent()
+                || parts.dates().isPresent()
+                || value.indexOf(' ') == value.lastIndexOf(' ')
+                || value.length() > MAX_LENGTH_OF_LEVEL_6;
+        return isNew ? FeatureLevel.ZONED_TIME_RULES : FeatureLevel.FIRST;
+    }
+
+    /** Whether the moment lies in a window with a fixed offset. */
+    public boolean contains(LogTime time) {
+        return contains(time, List.of());
+    }
+
+    /** Whether the moment lies in the window; false if it names a zone that has no offset here. */
+    public boolean contains(LogTime time, List<UtcOffset> offsets) {
+        Parts parts = Parts.of(value);
+        return parts.offsetIn(offsets)
+                .map(offset -> parts.contains(minutes(time) + offset))
+                .orElse(false);
+    }
+
+    /** Whether the offset of the window is fixed, or among these. */
+    boolean hasOffset(List<UtcOffset> offsets) {
+        return Parts.of(value).offsetIn(offsets).isPresent();
+    }
+
+    /** Whether a window with a fixed offset began on the day before this moment, which lies in it. */
     public boolean beganTheDayBefore(LogTime time) {
         Parts parts = Parts.of(value);
-        long minutes = Math.floorDiv(time.epochMillis(), (long) MILLIS_OF_MINUTE) + parts.offset();
-        return Math.floorMod(minutes, (long) MINUTES_OF_DAY) < parts.from();
+        return Math.floorMod(minutes(time) + parts.offset(), MINUTES_OF_DAY) < parts.from();
+    }
+
+    private static long minutes(LogTime time) {
+        return time.epochMillis() / MILLIS_OF_MINUTE;
     }
 
     /**
      * The parsed window.
      *
-     * @param days bit 0 for Monday to bit 6 for Sunday
+     * @param days bit 0 for Monday to bit 6 for Sunday; 0 with dates
      * @param from first minute of the day
      * @param to minute of the day at which it ends
-     * @param offset minutes east of UTC
+     * @param offset minutes east of UTC; 0 with a zone
      */
-    private record Parts(int days, int from, int to, int offset) {
+    private record Parts(int days, Optional<DateRange> dates, int from, int to, int offset, Optional<String> zone) {
 
-        boolean isOn(int day) {
-            return (days >> day & 1) == 1;
+        Optional<Integer> offsetIn(List<UtcOffset> offsets) {
+            return zone.isEmpty()
+                    ? Optional.of(offset)
+                    : offsets.stream()
+                            .filter(known -> known.zone().equals(zone.get()))
+                            .map(known -> known.seconds() / SECONDS_OF_MINUTE)
+                            .findFirst();
+        }
+
+        boolean contains(long localMinutes) {
+            long today = Math.floorDiv(localMinutes, MINUTES_OF_DAY);
+            int now = Math.floorMod(localMinutes, MINUTES_OF_DAY);
+            if (from < to) {
+                return isOn(today) && now >= from && now < to;
+            }
+            return (isOn(today) && now >= from) || (isOn(today - 1) && now < to);
+        }
+
+        private boolean isOn(long epochDay) {
+            int weekday = Math.floorMod(epochDay + FIRST_DAY_OF_LOG_TIME, DAYS.size());
+            return dates.map(range -> range.contains(epochDay)).orElse((days >> weekday & 1) == 1);
         }
 
         static Parts of(String value) {
             String[] words = value.split(" ", -1);
-            if (words.length != 3) {
+            if (words.length != 2 && words.length != 3) {
                 throw malformed(value);
             }
-            String[] times = words[1].split("-", -1);
+            String[] times = (words.length == 3 ? words[1] : "00:00-24:00").split("-", -1);
             if (times.length != 2) {
                 throw malformed(value);
             }
@@ -86,7 +132,18 @@ public record TimeWindow(String value) {
                         + " found '" + value
                         + "'; use 00:00-24:00 for the whole day");
             }
-            return new Parts(days(words[0], value), from, to, offset(words[2], value));
+            boolean isDated = !words[0].isEmpty() && "0123456789.".indexOf(words[0].charAt(0)) >= 0;
+            String last = words[words.length - 1];
+            boolean isNamed = !last.equals(UTC) && ZONE.matcher(last).matches();
+            return new Parts(
+                    isDated ? 0 : days(words[0], value),
+                    isDated
+                            ? Optional.of(DateRange.parseOpen("the days of a time window", words[0]))
+                            : Optional.empty(),
+                    from,
+                    to,
+                    isNamed ? 0 : offset(last, value),
+                    isNamed ? Optional.of(last) : Optional.empty());
         }
 
         private static int days(String text, String value) {
@@ -111,7 +168,7 @@ public record TimeWindow(String value) {
         }
 
         private static int offset(String text, String value) {
-            if (text.equals("utc")) {
+            if (text.equals(UTC)) {
                 return 0;
             }
             if (text.isEmpty() || (text.charAt(0) != '+' && text.charAt(0) != '-')) {
@@ -133,8 +190,8 @@ public record TimeWindow(String value) {
         }
 
         private static IllegalArgumentException malformed(String value) {
-            return new IllegalArgumentException("a time window must look like 'mon-fri 08:00-18:00 +01:00' or"
-                    + " 'sat,sun 22:00-06:00 utc', found '" + value + "'");
+            return new IllegalArgumentException("a time window must look like 'mon-fri 08:00-18:00 Europe/Berlin',"
+                    + " 'sat,sun 22:00-06:00 +01:00' or '2027-04-01..2027-07-31 utc', found '" + value + "'");
         }
     }
 

@@ -16,6 +16,7 @@ import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceSettings;
 import io.usher.core.model.security.GroupName;
 import io.usher.core.state.BrokerView;
+import io.usher.core.state.PoolBlocks;
 import io.usher.node.api.access.ClientAddress;
 import io.usher.node.api.access.ClientScope;
 import io.usher.node.api.call.Calls;
@@ -79,11 +80,13 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
     public void getResource(GetResourceRequest request, StreamObserver<GetResourceResponse> observer) {
         calls.answer(observer, call -> {
             ResourceId id = new FieldChecks().required("name", () -> Names.resource(request.getName()));
-            return call.read(request.getConsistency(), view -> view.resource(id))
+            return call.read(
+                            request.getConsistency(),
+                            view -> view.resource(id)
+                                    .map(resource -> ResourceMapping.toProto(resource, PoolBlocks.of(view))))
                     .thenApply(found -> GetResourceResponse.newBuilder()
                             .setHeader(call.header(found))
-                            .setResource(ResourceMapping.toProto(
-                                    found.value().orElseThrow(() -> ApiException.of(notFound(id)))))
+                            .setResource(found.value().orElseThrow(() -> ApiException.of(notFound(id))))
                             .build());
         });
     }
@@ -92,11 +95,13 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
     public void listResources(ListResourcesRequest request, StreamObserver<ListResourcesResponse> observer) {
         calls.answer(observer, call -> {
             Page page = Page.of(request.getPageSize(), request.getPageToken(), "ListResources");
-            CompletionStage<ReadResult<Listing<io.usher.core.model.resource.Resource>>> listed =
-                    call.read(request.getConsistency(), view -> page(view, page, resource -> true));
+            CompletionStage<ReadResult<Listing<Resource>>> listed = call.read(request.getConsistency(), view -> {
+                PoolBlocks blocks = PoolBlocks.of(view);
+                return page(view, page, resource -> true).map(resource -> ResourceMapping.toProto(resource, blocks));
+            });
             return listed.thenApply(found -> ListResourcesResponse.newBuilder()
                     .setHeader(call.header(found))
-                    .addAllResources(found.value().map(ResourceMapping::toProto).objects())
+                    .addAllResources(found.value().objects())
                     .setNextPageToken(found.value().nextToken(page))
                     .build());
         });
@@ -142,12 +147,13 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
         boolean showHidden = request.getShowHidden();
         String only = request.getResource();
         FilterFacts facts = user.at(view.now().max(calls.logTime()), view);
+        PoolBlocks blocks = PoolBlocks.of(view);
         return page(
                         view,
                         page,
                         resource -> (only.isEmpty() || only.equals(Names.of(resource.id())))
                                 && (showHidden || UserResourceMapping.isVisible(view, resource, facts)))
-                .map(resource -> UserResourceMapping.toProto(view, resource, facts, showHidden));
+                .map(resource -> UserResourceMapping.toProto(view, resource, facts, blocks, showHidden));
     }
 
     @Override

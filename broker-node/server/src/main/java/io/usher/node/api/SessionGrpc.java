@@ -27,6 +27,7 @@ import io.usher.node.api.mapping.AssignmentFormats;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.QueueMapping;
 import io.usher.node.api.mapping.SessionMapping;
+import io.usher.node.api.mapping.TimeZones;
 import io.usher.node.api.power.QueueOutlook;
 import io.usher.node.api.watch.SessionWatch;
 import io.usher.node.api.watch.WatchStreams;
@@ -63,8 +64,9 @@ public final class SessionGrpc extends SessionServiceGrpc.SessionServiceImplBase
     @Override
     public void assignSession(AssignSessionRequest request, StreamObserver<AssignSessionResponse> observer) {
         calls.answer(observer, call -> {
-            AssignSession command =
-                    SessionMapping.toCommand(ClientScope.of(request, call.names()), ClientAddress.current());
+            AssignSession command = SessionMapping.toCommand(
+                            ClientScope.of(request, call.names()), ClientAddress.current())
+                    .forSite(call.siteLevel(), TimeZones.offsets(call.ruleZones(), calls.logTime()));
             AssignmentFormats forms = AssignmentFormats.of(request);
             calls.heap().admit();
             // The name that an RDP client gives a gateway is not authenticated.

@@ -22,6 +22,7 @@ import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.mapping.DecisionMapping;
 import io.usher.node.api.mapping.SessionMapping;
+import io.usher.node.api.mapping.TimeZones;
 import io.usher.node.api.mapping.WhatIfMapping;
 import io.usher.node.replication.Deadline;
 import io.usher.proto.v1.ForecastRequest;
@@ -59,7 +60,14 @@ public final class WhatIfGrpc extends WhatIfServiceGrpc.WhatIfServiceImplBase im
             Question question = WhatIfMapping.toQuestion(request, ClientAddress.current());
             return call.read(request.getConsistency(), WhatIfGrpc::copy)
                     .thenCompose(copied -> forecasts
-                            .submit(context, checkpoint -> possible(Forecast.of(copied.value(), question)))
+                            .submit(
+                                    context,
+                                    checkpoint -> possible(Forecast.of(
+                                            copied.value(),
+                                            question,
+                                            TimeZones.offsets(
+                                                    call.ruleZones(),
+                                                    copied.value().now()))))
                             .thenApply(foreseen -> toProto(foreseen)
                                     .setHeader(call.header(copied))
                                     .build()));

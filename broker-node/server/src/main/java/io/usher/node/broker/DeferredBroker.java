@@ -12,6 +12,7 @@ import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
 import io.usher.node.replication.Submission;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,6 +49,11 @@ final class DeferredBroker implements ReplicatedBroker {
     @Override
     public Optional<FeatureLevel> siteLevel() {
         return started.flatMap(ReplicatedBroker::siteLevel);
+    }
+
+    @Override
+    public List<String> ruleZones() {
+        return started.map(ReplicatedBroker::ruleZones).orElse(List.of());
     }
 
     @Override

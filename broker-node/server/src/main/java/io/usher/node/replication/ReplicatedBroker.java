@@ -5,6 +5,7 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.state.BrokerView;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -52,6 +53,11 @@ public interface ReplicatedBroker {
     /** The feature level of the site, as far as this broker knows; empty until it knows the site. Takes no lock. */
     default Optional<FeatureLevel> siteLevel() {
         return Optional.of(FeatureLevel.highest());
+    }
+
+    /** The time zones that access rules name, as far as this broker knows. Takes no lock. */
+    default List<String> ruleZones() {
+        return List.of();
     }
 
     /** Whether the site has to be raised before this broker serves it, as far as this broker knows. */

@@ -164,6 +164,11 @@ public final class LocalReplicatedBroker implements ReplicatedBroker {
     }
 
     @Override
+    public List<String> ruleZones() {
+        return readNow(BrokerView::ruleZones).value();
+    }
+
+    @Override
     public NameForm names() {
         return readNow(BrokerView::names).value();
     }

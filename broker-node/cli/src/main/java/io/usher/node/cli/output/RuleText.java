@@ -186,8 +186,16 @@ public final class RuleText {
         return findings.stream()
                 .map(finding -> finding.getOwner() + " "
                         + (finding.getRuleId().isEmpty() ? "default" : finding.getRuleId()) + " "
-                        + Wording.word(finding.getEffect()))
+                        + Wording.word(finding.getEffect()) + unknown(finding))
                 .collect(Collectors.joining(", "));
+    }
+
+    private static String unknown(FilterFinding finding) {
+        return finding.getUnknownCount() == 0
+                ? ""
+                : finding.getUnknownList().stream()
+                        .map(Wording::word)
+                        .collect(Collectors.joining(" and ", " (", " unknown)"));
     }
 
     /** All rules of a filter and its default, separated by slashes; empty if it has no rules and allows all clients. */

@@ -2,6 +2,7 @@ package io.usher.node.cli.output;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * How one kind of object is shown.
@@ -37,6 +38,14 @@ public record TableLayout<T>(Function<T, String> name, List<Column<T>> columns, 
                 columns.stream()
                         .filter(column -> !column.wide() || List.of(heads).contains(column.head()))
                         .toList());
+    }
+
+    /** The same layout with one more detail. */
+    public TableLayout<T> withDetail(Column<T> detail) {
+        return new TableLayout<>(
+                name,
+                columns,
+                Stream.concat(details.stream(), Stream.of(detail)).toList());
     }
 
     public List<Column<T>> columns(boolean wide) {

@@ -22,6 +22,7 @@ import io.usher.node.replication.Submission;
 import io.usher.node.wire.ConnectionThreads;
 import io.usher.proto.v1.ReadConsistency;
 import io.usher.proto.v1.ResponseHeader;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -127,6 +128,11 @@ public final class Call {
     /** Returns which names mean the same user or group, as far as this broker knows. */
     public NameForm names() {
         return broker.names();
+    }
+
+    /** Returns the time zones that access rules name, as far as this broker knows. */
+    public List<String> ruleZones() {
+        return broker.ruleZones();
     }
 
     /** Returns the feature level that the site has at least. */

@@ -15,6 +15,7 @@ import io.usher.node.replication.ReadResult;
 import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.replication.Submission;
 import io.usher.proto.v1.ErrorReason;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -76,6 +77,11 @@ public final class FloorGuard implements ReplicatedBroker {
             }
             return query.apply(view);
         };
+    }
+
+    @Override
+    public List<String> ruleZones() {
+        return broker.ruleZones();
     }
 
     @Override

@@ -8,8 +8,10 @@ import io.usher.core.model.resource.FilterEffect;
 import io.usher.core.model.resource.FilterRule;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
+import io.usher.core.model.resource.Transfer;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.state.BrokerView;
+import io.usher.core.state.PoolBlocks;
 import io.usher.proto.v1.Consequence.Kind;
 import java.util.List;
 import java.util.Locale;
@@ -34,10 +36,13 @@ record AccessEffects(Transition change, Findings found) {
     private static final Effect WITHDRAWN = Effect.notice(Kind.KIND_ACCESS_LOST, "withdraws from all users");
     private static final Effect UNBLOCKED =
             Effect.grave(Kind.KIND_PROTECTION_WEAKENED, "allows transfers that were blocked in");
+    private static final Effect BLOCKED_BY_POOL =
+            Effect.notice(Kind.KIND_ACCESS_LOST, "blocks transfers, and so RDP clients, in");
     private static final Effect GRANTED = Effect.notice(Kind.KIND_ACCESS_GAINED, "grants roles");
     private static final Effect REVOKED = Effect.notice(Kind.KIND_ACCESS_LOST, "revokes roles");
 
     void find() {
+        findBlocks();
         List<Resource> changed = change.events(Event.FolderChanged.class).isEmpty()
                 ? change.events(Event.ResourceChanged.class).stream()
                         .map(Event.ResourceChanged::resource)
@@ -49,10 +54,31 @@ record AccessEffects(Transition change, Findings found) {
         change.events(Event.RoleRevoked.class).forEach(event -> add(REVOKED, event.grant()));
     }
 
-    private void compare(Resource was, Resource is) {
-        if (!is.settings().blockedTransfers().containsAll(was.settings().blockedTransfers())) {
-            add(UNBLOCKED, is.id(), "");
+    /** A change to one resource can block or allow transfers in every resource of its pools. */
+    private void findBlocks() {
+        if (change.events(Event.ResourceChanged.class).isEmpty()
+                && change.events(Event.ResourceDeleted.class).isEmpty()) {
+            return;
         }
+        PoolBlocks before = PoolBlocks.of(change.before());
+        PoolBlocks after = PoolBlocks.of(change.after());
+        for (Resource is : change.after().resources()) {
+            List<Transfer> blocked =
+                    change.before().resource(is.id()).map(before::effective).orElse(List.of());
+            if (!after.effective(is).containsAll(blocked)) {
+                add(UNBLOCKED, is.id(), "");
+            }
+            after.inherited(is).stream()
+                    .filter(block -> !blocked.contains(block.transfer()))
+                    .findFirst()
+                    .ifPresent(block -> add(
+                            BLOCKED_BY_POOL,
+                            is.id(),
+                            " (shares pool " + block.pool() + " with " + block.source() + ")"));
+        }
+    }
+
+    private void compare(Resource was, Resource is) {
         Map<String, Filter> before = filters(change.before(), was);
         Map<String, Filter> after = filters(change.after(), is);
         if (after.values().stream().noneMatch(AccessEffects::restricts)) {

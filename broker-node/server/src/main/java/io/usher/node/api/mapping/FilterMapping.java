@@ -62,12 +62,14 @@ public final class FilterMapping {
 
     private static Criterion criterion(io.usher.proto.v1.FilterRule.Criterion criterion) {
         CriterionKind kind = KINDS.toCore(criterion.getKind());
-        return new Criterion(
+        Criterion read = new Criterion(
                 kind,
                 criterion.getNegated(),
                 criterion.getObjectsList().stream()
                         .map(object -> folded(kind, object))
                         .toList());
+        read.windows().forEach(window -> window.zone().ifPresent(TimeZones::require));
+        return read;
     }
 
     private static String folded(CriterionKind kind, String object) {
@@ -104,6 +106,7 @@ public final class FilterMapping {
                 .setOwner(finding.folder().map(Names::of).orElseGet(() -> Names.of(resource)))
                 .setRuleId(finding.rule().orElse(""))
                 .setEffect(EFFECTS.toProto(finding.effect()))
+                .addAllUnknown(finding.unknown().stream().map(KINDS::toProto).toList())
                 .build();
     }
 }

@@ -16,9 +16,11 @@ import io.usher.core.model.resource.ResourceSettings;
 import io.usher.core.model.resource.ResourceState;
 import io.usher.core.model.resource.Route;
 import io.usher.core.model.resource.Transfer;
+import io.usher.core.state.PoolBlocks;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.proto.v1.CreateResourceRequest;
+import io.usher.proto.v1.Resource.InheritedBlock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -100,10 +102,8 @@ public final class ResourceMapping {
         return checks.check(field, () -> given.stream().map(TRANSFERS::toCore).toList());
     }
 
-    static List<io.usher.proto.v1.Transfer> blockedTransfers(Resource resource) {
-        return resource.settings().blockedTransfers().stream()
-                .map(TRANSFERS::toProto)
-                .toList();
+    static List<io.usher.proto.v1.Transfer> toProto(List<Transfer> transfers) {
+        return transfers.stream().map(TRANSFERS::toProto).toList();
     }
 
     /** Returns the icon; empty for none. */
@@ -161,6 +161,17 @@ public final class ResourceMapping {
         return new ResourceSettings(displayName, ResourceState.ENABLED, message, ANY_POOL, commandLine);
     }
 
+    /** Returns the resource with the blocks that it has from others. */
+    public static io.usher.proto.v1.Resource toProto(Resource resource, PoolBlocks blocks) {
+        io.usher.proto.v1.Resource.Builder message = toProto(resource).toBuilder();
+        blocks.inherited(resource)
+                .forEach(block -> message.addInheritedBlocks(InheritedBlock.newBuilder()
+                        .setTransfer(TRANSFERS.toProto(block.transfer()))
+                        .setPool(Names.of(block.pool()))
+                        .setSource(Names.of(block.source()))));
+        return message.build();
+    }
+
     public static io.usher.proto.v1.Resource toProto(Resource resource) {
         ResourceSettings settings = resource.settings();
         return io.usher.proto.v1.Resource.newBuilder()
@@ -182,7 +193,7 @@ public final class ResourceMapping {
                 .addAllPreferredLabels(LabelMapping.toProto(settings.labels().preferredLabels()))
                 .setPreferClientZone(settings.labels().preferClientZone())
                 .setIcon(icon(resource))
-                .addAllBlockedTransfers(blockedTransfers(resource))
+                .addAllBlockedTransfers(toProto(settings.blockedTransfers()))
                 .setMultipleMonitors(settings.devices().multipleMonitors())
                 .setMicrophone(settings.devices().microphone())
                 .setEtag(PoolMapping.etag(resource.changed()))

@@ -79,7 +79,9 @@ public final class SessionMapping {
                 request.getPrelaunch(),
                 request.getUseKnownGroups(),
                 target.get(),
-                blocked.get());
+                blocked.get(),
+                checked.groupsUnknown(),
+                List.of());
     }
 
     private static Supplier<Optional<ReturnTarget>> returnTarget(FieldChecks checks, AssignSessionRequest request) {

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * The user and the client of a request. Names of users and groups enter the log in lower case; {@link NameForm} decides
  * which of them mean the same user.
  */
-public record UserFacts(UserName user, List<GroupName> groups, ClientInfo client) {
+public record UserFacts(UserName user, List<GroupName> groups, ClientInfo client, boolean groupsUnknown) {
 
     public UserFacts {
         groups = List.copyOf(groups);
@@ -31,7 +31,7 @@ public record UserFacts(UserName user, List<GroupName> groups, ClientInfo client
      *
      * @param connection address of the client as the connection shows it, used if the client reports none
      */
-    record Raw(String user, List<String> groups, ClientInfoText client, String connection) {}
+    record Raw(String user, List<String> groups, boolean groupsUnknown, ClientInfoText client, String connection) {}
 
     /** The unchecked facts about the client. */
     record ClientInfoText(String name, String address, String operatingSystem, String gateway) {}
@@ -40,14 +40,18 @@ public record UserFacts(UserName user, List<GroupName> groups, ClientInfo client
     static Supplier<UserFacts> of(FieldChecks checks, AssignSessionRequest request, String connection) {
         ClientInfoText client = new ClientInfoText(
                 request.getClientName(), request.getClientAddress(), request.getClientOs(), request.getGateway());
-        return of(checks, new Raw(request.getUser(), request.getGroupsList(), client, connection));
+        return of(
+                checks,
+                new Raw(request.getUser(), request.getGroupsList(), request.getGroupsUnknown(), client, connection));
     }
 
     /** Reads them from a query for the resources of a user. */
     public static Supplier<UserFacts> of(FieldChecks checks, ListUserResourcesRequest request, String connection) {
         ClientInfoText client = new ClientInfoText(
                 request.getClientName(), request.getClientAddress(), request.getClientOs(), request.getGateway());
-        return of(checks, new Raw(request.getUser(), request.getGroupsList(), client, connection));
+        return of(
+                checks,
+                new Raw(request.getUser(), request.getGroupsList(), request.getGroupsUnknown(), client, connection));
     }
 
     private static Supplier<UserFacts> of(FieldChecks checks, Raw raw) {
@@ -62,21 +66,27 @@ public record UserFacts(UserName user, List<GroupName> groups, ClientInfo client
                 checks.check("gateway", () -> new ClientInfo("", "", "", client.gateway()).gateway());
         Supplier<List<GroupName>> groups = checks.check("groups", () -> groups(raw.groups()));
         return () -> new UserFacts(
-                user.get(), groups.get(), new ClientInfo(name.get(), address.get(), system.get(), gateway.get()));
+                user.get(),
+                groups.get(),
+                new ClientInfo(name.get(), address.get(), system.get(), gateway.get()),
+                raw.groupsUnknown() && raw.groups().isEmpty());
     }
 
-    /** The same user with the groups of the latest sign-in, if the site still knows them. */
+    /** The same user with the groups of the latest sign-in, which are unknown if the site has none. */
     public UserFacts withKnownGroups(BrokerView view) {
         return view.security().knownGroups().of(user).stream()
                 .reduce((earlier, later) -> later)
                 .filter(known -> !known.isOver(view.now()))
-                .map(known -> new UserFacts(user, known.groups(), client))
-                .orElse(this);
+                .map(known -> new UserFacts(user, known.groups(), client, false))
+                .orElseGet(() -> new UserFacts(user, List.of(), client, true));
     }
 
     /** Returns the input of filtering rules at one moment. */
     public FilterFacts at(LogTime now, BrokerView view) {
-        return view.factsOf(new FilterFacts.Requester(user, groups, client), now);
+        return view.factsOf(
+                new FilterFacts.Requester(
+                        user, groups, client, groupsUnknown, TimeZones.offsets(view.ruleZones(), now)),
+                now);
     }
 
     /** Sorted and without duplicates: the same groups in another order are the same request. */

@@ -7,6 +7,7 @@ import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceState;
 import io.usher.core.state.BrokerView;
+import io.usher.core.state.PoolBlocks;
 import io.usher.proto.v1.UserResource;
 import io.usher.proto.v1.UserResource.Visibility;
 import java.util.ArrayList;
@@ -28,7 +29,8 @@ public final class UserResourceMapping {
      *
      * @param why whether to include details for operators
      */
-    public static UserResource toProto(BrokerView view, Resource resource, FilterFacts facts, boolean why) {
+    public static UserResource toProto(
+            BrokerView view, Resource resource, FilterFacts facts, PoolBlocks blocks, boolean why) {
         Access access = Access.of(view, resource, facts);
         UserResource.Builder builder = UserResource.newBuilder()
                 .setResource(Names.of(resource.id()))
@@ -36,7 +38,7 @@ public final class UserResourceMapping {
                 .setDisplayName(resource.settings().displayName())
                 .setCommandLine(resource.settings().commandLine())
                 .setIcon(ResourceMapping.icon(resource))
-                .addAllBlockedTransfers(ResourceMapping.blockedTransfers(resource))
+                .addAllBlockedTransfers(ResourceMapping.toProto(blocks.effective(resource)))
                 .setDeletesFiles(resource.settings().pools().stream()
                         .flatMap(pool -> view.pool(pool).stream())
                         .anyMatch(pool -> pool.settings().deletesFiles()))

@@ -41,6 +41,7 @@ public final class Replica {
     private Position position = Position.START;
     private volatile RoleTable roles = RoleTable.EMPTY;
     private volatile Optional<FeatureLevel> siteLevel = Optional.empty();
+    private volatile List<String> ruleZones = List.of();
     private volatile NameForm names = NameForm.TO_THE_LETTER;
     private volatile SecondFactorPolicy secondFactorPolicy = SecondFactorPolicy.OFF;
 
@@ -98,6 +99,7 @@ public final class Replica {
             roles = broker.view().roles();
             siteLevel = broker.view().site().map(Site::featureLevel);
             names = broker.view().names();
+            ruleZones = broker.view().ruleZones();
             secondFactorPolicy = broker.view().securitySettings().secondFactor();
         } finally {
             lock.writeLock().unlock();
@@ -136,6 +138,7 @@ public final class Replica {
             roles = broker.view().roles();
             siteLevel = broker.view().site().map(Site::featureLevel);
             names = broker.view().names();
+            ruleZones = broker.view().ruleZones();
             secondFactorPolicy = broker.view().securitySettings().secondFactor();
         } finally {
             lock.writeLock().unlock();
@@ -158,6 +161,11 @@ public final class Replica {
     /** The rule by which names denote the same user or group. Takes no lock. */
     public NameForm names() {
         return names;
+    }
+
+    /** The time zones that access rules name. Takes no lock, since every assignment reads them. */
+    public List<String> ruleZones() {
+        return ruleZones;
     }
 
     /** The feature level of the site. Takes no lock, since every command reads it. */

@@ -46,6 +46,11 @@ public final class ThrowawayBroker implements ReplicatedBroker {
     }
 
     @Override
+    public List<String> ruleZones() {
+        return replica.ruleZones();
+    }
+
+    @Override
     public NameForm names() {
         return replica.names();
     }

@@ -188,7 +188,10 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
         RaftNode started = RaftNode.start(settings, storage, stateMachine, consensus);
         node.started(started);
         threads.repeatOnRequest(this::tick);
-        Monitors begun = new Monitors(started, monitoredParts(), this::termOf);
+        var stalls = new DiskStallHandler(handOver, this::contacts, members::now, listeners.faults());
+        var parts = new Monitors.Parts(
+                settings, storage, members, consensus, this, stalls, listeners.faults(), digests, link, threads);
+        Monitors begun = new Monitors(started, parts, this::termOf);
         monitors = Optional.of(begun);
         if (hasHistory) {
             begun.holdUntilCompared(reads);
@@ -196,20 +199,6 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
         begun.begin();
         // Ratis notifies once that this broker leads, and may have done so before the listeners were there.
         stateMachine.notifyLeaderReady();
-    }
-
-    private Monitors.Parts monitoredParts() {
-        return new Monitors.Parts(
-                settings,
-                storage,
-                members,
-                consensus,
-                this,
-                new DiskStallHandler(handOver, this::contacts, members::now, listeners.faults()),
-                listeners.faults(),
-                digests,
-                link,
-                threads);
     }
 
     private void tick() {
@@ -262,6 +251,11 @@ public final class Replication implements ReplicatedBroker, AutoCloseable {
     @Override
     public SecondFactorPolicy secondFactorPolicy() {
         return replica.secondFactorPolicy();
+    }
+
+    @Override
+    public List<String> ruleZones() {
+        return replica.ruleZones();
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.usher.core.model.decision.Verdict;
 import io.usher.core.model.decision.VerdictCount;
 import io.usher.core.model.host.Label;
 import io.usher.core.model.pool.BalancingMethod;
+import io.usher.core.model.resource.CriterionKind;
 import io.usher.core.model.resource.FilterEffect;
 import io.usher.core.model.resource.FilterFinding;
 import io.usher.core.model.security.GroupName;
@@ -49,8 +50,10 @@ final class DecisionSamples {
                 List.of(new PoolFinding(
                         POOL.id(), BalancingMethod.DEPTH_FIRST, List.of(new VerdictCount(Verdict.LOST, 2)))),
                 List.of(
-                        new FilterFinding(Optional.of(FOLDER.id()), Optional.of("staff"), FilterEffect.ALLOW),
-                        new FilterFinding(Optional.empty(), Optional.empty(), FilterEffect.DENY)),
+                        new FilterFinding(
+                                Optional.of(FOLDER.id()), Optional.of("staff"), FilterEffect.ALLOW, List.of()),
+                        new FilterFinding(
+                                Optional.empty(), Optional.empty(), FilterEffect.DENY, List.of(CriterionKind.GROUP))),
                 List.of(new Label("zone", "west")),
                 Optional.of(new Refused("ACCESS_DENIED", CLIENT, List.of(new GroupName("staff")), 7)));
     }

@@ -14,6 +14,7 @@ import io.usher.core.command.Reply;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.UtcOffset;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.host.HostCapabilities;
 import io.usher.core.model.host.InventoryEntry;
@@ -66,6 +67,8 @@ class LaunchCodecTest {
                         false,
                         Optional.of(new ReturnTarget(Samples.SESSION, true)),
                         List.of()),
+                new AssignSession(USER, EDITOR, ClientInfo.UNKNOWN)
+                        .with(true, List.of(new UtcOffset("Europe/Berlin", 7_200))),
                 inventory(entry.with(Optional.of(OPEN), Optional.of(FAILED))),
                 // An empty report releases everything, and a missing one nothing.
                 inventory(entry.with(Optional.of(OpenResources.NONE), Optional.empty())));

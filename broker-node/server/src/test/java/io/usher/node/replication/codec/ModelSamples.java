@@ -7,6 +7,7 @@ import io.usher.core.model.AddressRange;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.UtcOffset;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.broker.SiteId;
@@ -267,7 +268,13 @@ final class ModelSamples {
 
     static final QueueEntry QUEUED = new QueueEntry(
             new QueueEntryId(at(955, 3)),
-            new SessionRequest(USER, RESOURCE.id(), CLIENT, List.of(new GroupName("staff"))),
+            new SessionRequest(
+                    USER,
+                    RESOURCE.id(),
+                    CLIENT,
+                    List.of(new GroupName("staff")),
+                    true,
+                    List.of(new UtcOffset("Europe/Berlin", 3_600))),
             2,
             new QueueTimes(new LogTime(1_700L), new LogTime(1_800L), new LogTime(1_750L)),
             Optional.of(new RequestId("request-2")));

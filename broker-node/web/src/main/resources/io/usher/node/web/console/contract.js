@@ -42,7 +42,7 @@ export const CALLS = {
   "ResourceService/ListResources": ["pageSize", "pageToken", "consistency"],
   "ResourceService/ListUserResources": [
     "user", "groups", "clientName", "clientAddress", "clientOs", "gateway", "showHidden", "pageSize", "pageToken",
-    "consistency", "resource", "useKnownGroups",
+    "consistency", "resource", "useKnownGroups", "groupsUnknown",
   ],
   "RoleService/GetCaller": [],
   "RoleService/ListRoleGrants": ["pageSize", "pageToken", "consistency"],
@@ -239,7 +239,7 @@ export const MESSAGES = {
   "DomainAlias": {"alias": "text", "domain": "text"},
   "EndSessionResponse": {"header": "ResponseHeader", "session": "Session"},
   "ExplainDecisionResponse": {"header": "ResponseHeader", "decision": "Decision"},
-  "FilterFinding": {"owner": "text", "ruleId": "text", "effect": "text"},
+  "FilterFinding": {"owner": "text", "ruleId": "text", "effect": "text", "unknown": "text[]"},
   "FilterRule": {"ruleId": "text", "effect": "text", "criteria": "FilterRule.Criterion[]"},
   "FilterRule.Criterion": {"kind": "text", "negated": "flag", "objects": "text[]"},
   "Folder": {
@@ -417,7 +417,9 @@ export const MESSAGES = {
     "overConcurrentUserLimit": "text", "folder": "text", "filterRules": "FilterRule[]", "defaultEffect": "text",
     "routes": "Route[]", "requiredLabels": "Label[]", "preferredLabels": "Label[]", "preferClientZone": "flag",
     "icon": "text", "blockedTransfers": "text[]", "multipleMonitors": "flag", "microphone": "flag",
+    "inheritedBlocks": "Resource.InheritedBlock[]",
   },
+  "Resource.InheritedBlock": {"transfer": "text", "pool": "text", "source": "text"},
   "ResponseHeader": {
     "revision": "number", "logTime": "time", "broker": "text", "term": "number", "consequences": "Consequence[]",
   },
@@ -741,7 +743,7 @@ export const SETTINGS = {
   "Resource.blockedTransfers": {
     option: "block-transfer", clearOption: "no-block-transfers", label: "Block", key: "block-transfers",
     constants: ["TRANSFER_UNSPECIFIED","TRANSFER_CLIPBOARD_TO_HOST","TRANSFER_CLIPBOARD_FROM_HOST","TRANSFER_FILES_TO_HOST","TRANSFER_FILES_FROM_HOST"],
-    comment: "What must not pass between a user's device and the session. The portal enforces it, so a resource that blocks anything opens only in a browser tab.",
+    comment: "What must not pass between a user's device and the session. The portal enforces it, so a resource that blocks anything opens only in a browser tab. A block also holds for every other resource of its pools.",
   },
   "Resource.multipleMonitors": {
     label: "Use all monitors", option: "multiple-monitors",

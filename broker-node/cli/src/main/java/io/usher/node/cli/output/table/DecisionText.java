@@ -12,6 +12,7 @@ import io.usher.proto.v1.Decision;
 import io.usher.proto.v1.Decision.Candidate;
 import io.usher.proto.v1.Decision.Verdict;
 import io.usher.proto.v1.ErrorReason;
+import io.usher.proto.v1.FilterRule.Criterion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -89,10 +90,19 @@ public final class DecisionText {
     }
 
     private static String groups(Decision decision) {
+        if (unknown(decision).contains(Criterion.Kind.KIND_GROUP)) {
+            return "unknown: the user has no recent portal sign-in, or the token or host reported no groups";
+        }
         String named = String.join(", ", decision.getGroupsList());
         return decision.getFurtherGroupCount() == 0
                 ? named
                 : named + " and " + decision.getFurtherGroupCount() + " more";
+    }
+
+    private static List<Criterion.Kind> unknown(Decision decision) {
+        return decision.getFiltersList().stream()
+                .flatMap(finding -> finding.getUnknownList().stream())
+                .toList();
     }
 
     /** Refusals for which no host was considered. */
@@ -100,7 +110,8 @@ public final class DecisionText {
         return switch (decision.getRefusalReason()) {
             case ERROR_REASON_RESOURCE_IN_MAINTENANCE ->
                 "the resource, or a folder that contains it, is in maintenance";
-            case ERROR_REASON_BROWSER_REQUIRED -> "the resource blocks transfers, so it opens only in a browser tab";
+            case ERROR_REASON_BROWSER_REQUIRED ->
+                "the resource, or another one of its pool, blocks transfers, so it opens only in a browser tab";
             case ERROR_REASON_RESOURCE_NOT_FOUND -> "the resource does not exist or is disabled";
             case ERROR_REASON_HOST_DISABLED -> "the host of the user's session refuses all logons";
             case ERROR_REASON_SESSION_ENDING -> "the user's session there is being logged off";
@@ -122,7 +133,10 @@ public final class DecisionText {
             case RULE_QUEUED -> "no host could take the session, so the user is queued";
             case RULE_NO_SEAT -> "no host could take the session";
             case RULE_OVER_LIMIT -> "a user or session limit was reached";
-            case RULE_ACCESS_DENIED -> "a filtering rule denies access";
+            case RULE_ACCESS_DENIED ->
+                unknown(decision).isEmpty()
+                        ? "a filtering rule denies access"
+                        : "a filtering rule denies access; what is unknown counts against the user";
             case RULE_REFUSED -> refused(decision);
             case RULE_UNSPECIFIED, UNRECOGNIZED -> "of a rule that is unknown to this version";
         };
