@@ -122,7 +122,9 @@ class ConfigFilesTest {
 
         assertThat(apply(site, less, "--prune").err()).contains("would delete sign-in.directory.servers");
         done(apply(site, less, "--prune", "--yes"));
-        assertThat(keys(site)).containsExactly("windows.domain");
+        assertThat(keys(site)).containsExactly("sign-in.host-accounts", "windows.domain");
+        assertThat(done(apply(site, less, "--prune", "--yes"))).contains("Nothing to change");
+        assertThat(site.view().config().values("sign-in.host-accounts")).containsExactly("false");
     }
 
     @Test

@@ -31,7 +31,10 @@ class DegradedStories {
     void aUserGetsADesktopAfterRestartsAndTheAdministratorLearnsOfTheDirectory(@TempDir Path folder) throws Exception {
         LabUser hanna = site.newUser("hanna");
         MailServer mail = MailServer.start(site.host(), hanna.password());
-        site.afterStory(() -> site.usher("site config unset sign-in mail"));
+        site.afterStory(() -> {
+            site.usher("site config set --skip-test sign-in.host-accounts=true --yes");
+            site.usher("site config unset sign-in mail");
+        });
         try (Slapd directory =
                 Slapd.start(folder, hanna.password(), WORKSTATION, site.lab().intoClientNetwork())) {
             Path password = Files.writeString(folder.resolve("password"), hanna.password());

@@ -47,6 +47,7 @@ record DirectoryChecks(SetUpSite site, Path folder) {
                         .doesNotContain(PASSWORD);
             }
         } finally {
+            site.usher("site config set --skip-test sign-in.host-accounts=true --yes");
             site.usher("site config unset sign-in agentless-hosts webhook http-proxy");
             site.usher("role revoke operator group:staff --yes");
         }

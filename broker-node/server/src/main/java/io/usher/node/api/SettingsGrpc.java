@@ -193,6 +193,7 @@ public final class SettingsGrpc extends SettingsServiceGrpc.SettingsServiceImplB
                 List<String> all = new ArrayList<>(ofRoles.require(request));
                 ofSignIn.ifPresent(lockouts -> all.addAll(lockouts.require(after, request.getAllowLockout())));
                 all.addAll(signOuts);
+                config.ifPresent(update -> all.addAll(update.warnings(after)));
                 return all;
             });
         }

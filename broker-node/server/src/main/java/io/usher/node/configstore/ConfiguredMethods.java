@@ -33,6 +33,13 @@ public record ConfiguredMethods(SiteConfig config) {
         return methods;
     }
 
+    /** Whether another configuration turns host accounts on without naming them, only because it has nothing else. */
+    public boolean fallsBackIn(SiteConfig next) {
+        return !enabled().contains(SignInMethod.HOST_ACCOUNT)
+                && next.find(HostAccountsSection.ENABLED.name()).isEmpty()
+                && new ConfiguredMethods(next).enabled().contains(SignInMethod.HOST_ACCOUNT);
+    }
+
     /** Returns the methods that another configuration removes or replaces, in order. */
     public List<SignInMethod> endedBy(SiteConfig next) {
         ConfiguredMethods after = new ConfiguredMethods(next);

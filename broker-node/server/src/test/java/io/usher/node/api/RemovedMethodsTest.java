@@ -11,6 +11,7 @@ import io.usher.core.model.security.SignInMethod;
 import io.usher.core.model.security.UserName;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.signin.RemovedMethods;
+import io.usher.node.configstore.ConfiguredMethods;
 import io.usher.node.notice.SignInServerAlert;
 import io.usher.node.replication.Freshness;
 import io.usher.node.wire.SignInToken;
@@ -26,12 +27,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a change of the sign-in methods does to those who are signed in, and whom it tells. */
 class RemovedMethodsTest {
@@ -88,16 +91,42 @@ class RemovedMethodsTest {
         assertThat(methods()).hasSize(3 - count).noneMatch(method -> method == ended);
     }
 
+    /** The second round is what applying the same files again with --prune asks for. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void removingTheLastMethodTurnsNoHostAccountsOn(boolean isBatch) {
+        change("sign-in.host-accounts=");
+        String[] everything = Stream.concat(
+                        read(BrokerView::config).entries().stream().map(entry -> entry.key() + "="),
+                        Stream.of("sign-in.host-accounts="))
+                .toArray(String[]::new);
+
+        for (int round = 0; round < 2; round++) {
+            List<String> warnings =
+                    isBatch ? changeInBatch(everything) : change(everything).getWarningsList();
+
+            assertThat(new ConfiguredMethods(read(BrokerView::config)).enabled())
+                    .isEmpty();
+            assertThat(warnings).anyMatch(text -> text.contains("sign-in.host-accounts=true"));
+        }
+
+        change("sign-in.host-accounts=true");
+        change("sign-in.host-accounts=");
+        assertThat(read(BrokerView::config).entries()).as("as on a new site").isEmpty();
+    }
+
+    private List<String> changeInBatch(String... changes) {
+        ChangeSettingsRequest batch = ChangeSettingsRequest.newBuilder()
+                .addChanges(ChangeSettingsRequest.Change.newBuilder().setUpdateSiteConfig(request(changes)))
+                .build();
+        return SettingsServiceGrpc.newBlockingStub(api.channel)
+                .changeSettings(batch)
+                .getWarningsList();
+    }
+
     @Test
     void aBatchOfSettingsEndsThemToo() {
-        ChangeSettingsRequest batch = ChangeSettingsRequest.newBuilder()
-                .addChanges(
-                        ChangeSettingsRequest.Change.newBuilder().setUpdateSiteConfig(request(SERVERS + "=ldap://dc3")))
-                .build();
-
-        assertThat(SettingsServiceGrpc.newBlockingStub(api.channel)
-                        .changeSettings(batch)
-                        .getWarningsList())
+        assertThat(changeInBatch(SERVERS + "=ldap://dc3"))
                 .containsExactly("this change ends 1 sign-in with the directory, and disconnects their users");
         assertThat(methods()).doesNotContain(SignInMethod.DIRECTORY);
     }

@@ -56,7 +56,7 @@ final class AccessPaths implements AutoCloseable {
     final MemorySite site;
     private final int port = FreePorts.next(1);
     private final String origin = "https://127.0.0.1:" + port;
-    private final GatewayProcess gateway;
+    private GatewayProcess gateway;
     private final HttpClient browser;
     private final ExecutorService readers = Executors.newCachedThreadPool();
     private final Map<Way, String> cookies = new EnumMap<>(Way.class);
@@ -84,6 +84,11 @@ final class AccessPaths implements AutoCloseable {
                 .getString("file");
         fileToken = file.substring(file.lastIndexOf(':') + 1).strip();
         watchedSession = site.openShareableDesktop();
+    }
+
+    void restartWithoutDirectory() throws IOException {
+        gateway.close();
+        gateway = GatewayProcess.start(site.gatewayWithoutDirectory());
     }
 
     /** Connects with what the user already has: a cookie, a file, a name or a token. Empty if that is refused. */
@@ -115,7 +120,7 @@ final class AccessPaths implements AutoCloseable {
         TabClient tab = new TabClient(browser, port, origin, Objects.requireNonNull(cookies.get(way)));
         tab.send(BrowserBytes.request(granted.get().getString("launch")));
         tab.connect();
-        return Optional.of(new Connection(tab.reason));
+        return Optional.of(new Connection(CompletableFuture.anyOf(tab.reason, tab.closed)));
     }
 
     private Optional<Connection> tunnel() throws IOException {

@@ -33,8 +33,10 @@ class AccessRulesTest {
     enum Reason {
         RULE("An access rule denies the user, or the helper loses the role"),
         SECOND_FACTOR("A second factor becomes required"),
-        DISABLED_ACCOUNT("The account is disabled in the directory"),
+        DISABLED_ACCOUNT("The account is disabled in the directory, or expires"),
+        EXPIRED_ACCOUNT("The account is disabled in the directory, or expires"),
         METHOD_REMOVED("The directory or provider is removed or replaced"),
+        METHOD_REMOVED_FROM_FILE("The gateway restarts without the method in its file"),
         REPLICA_ADDED("A replica or a CA is added to the directory"),
         SIGN_OUT("`usher sign-out`"),
         SIGN_OUT_ALL("`usher sign-out --all`"),
@@ -62,11 +64,12 @@ class AccessRulesTest {
             EnumSet.complementOf(EnumSet.of(Way.SHARING)).forEach(way -> paths.site.awaitDesktop(way.user()));
             assertThat(open).noneMatch(connection -> connection.end().isDone());
             connections.add(open);
-            apply(reason, paths.site);
+            apply(reason, paths);
         }
     }
 
-    private static void apply(Reason reason, MemorySite site) throws LDAPException, IOException {
+    private static void apply(Reason reason, AccessPaths paths) throws LDAPException, IOException {
+        MemorySite site = paths.site;
         List<String> users = Stream.of(Way.values()).map(Way::user).toList();
         switch (reason) {
             case RULE -> {
@@ -80,6 +83,13 @@ class AccessRulesTest {
                 }
                 site.broker.elapse(Duration.ofMinutes(5));
             }
+            case EXPIRED_ACCOUNT -> {
+                for (String user : users) {
+                    site.expireAccount(user);
+                }
+                site.broker.elapse(Duration.ofMinutes(5));
+            }
+            case METHOD_REMOVED_FROM_FILE -> paths.restartWithoutDirectory();
             case METHOD_REMOVED -> {
                 site.broker.usher("site config set --skip-test " + site.directorySettings());
                 site.broker.usher("site config unset sign-in.directory --skip-test");

@@ -91,7 +91,7 @@ class FollowedSettingsTest {
         assertThat(post("visitor", JsonObject.of()).body()).contains("vera");
         assertThat(tab.reason).isNotDone();
 
-        site.broker.usher("site config set --skip-test --unset sign-in.directory sign-in.host-accounts=false");
+        site.broker.usher("site config set --skip-test --unset sign-in.directory");
 
         cookie = "a=b";
         await().atMost(MemorySite.LIMIT)

@@ -59,7 +59,16 @@ final class MemorySite implements AutoCloseable {
                     {servers: ['ldaps://127.0.0.1:%d'], ca: %s/ca.crt, base: %s, account: cn=usher, password-file: %s}
                 """.formatted(
                 broker.address(), FreePorts.next(1), directory.getListenPort(), folder, MemoryDirectory.BASE, password);
-        Path file = Files.writeString(folder.resolve("gateway.yaml"), yaml + more);
+        return load(yaml + more);
+    }
+
+    /** Returns the latest configuration of a gateway, with only its provider left. */
+    GatewayConfig gatewayWithoutDirectory() throws IOException {
+        return load(Files.readString(folder.resolve("gateway.yaml")).replaceFirst("  directory:\n.*\n", ""));
+    }
+
+    private GatewayConfig load(String yaml) throws IOException {
+        Path file = Files.writeString(folder.resolve("gateway.yaml"), yaml);
         return new GatewayConfiguration()
                 .load(new Sources(Optional.of(file), Map.of(), Map.of()))
                 .config();
@@ -104,6 +113,10 @@ final class MemorySite implements AutoCloseable {
 
     void disableAccount(String user) throws LDAPException {
         directory.modify(name(user), new Modification(ModificationType.ADD, "nsAccountLock", "true"));
+    }
+
+    void expireAccount(String user) throws LDAPException {
+        directory.modify(name(user), new Modification(ModificationType.ADD, "shadowExpire", "1"));
     }
 
     void removeAccount(String user) throws LDAPException {

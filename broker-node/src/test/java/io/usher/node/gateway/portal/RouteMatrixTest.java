@@ -70,6 +70,8 @@ class RouteMatrixTest {
         PASSWORD_ONLY,
         /** An administrator whose provider has been removed since. */
         REMOVED,
+        /** A user whose sign-in is valid at the site, but has a method that this gateway lacks. */
+        FOREIGN,
         USER,
         OPERATOR,
         ADMIN
@@ -96,7 +98,7 @@ class RouteMatrixTest {
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(line -> List.of(line.split(" {2,}")))
                 .map(cells -> new Row(
-                        cells.get(0), cells.subList(1, 7), cells.get(7), cells.get(8), cells.subList(9, cells.size())))
+                        cells.get(0), cells.subList(1, 8), cells.get(8), cells.get(9), cells.subList(10, cells.size())))
                 .toList();
     }
 
@@ -240,6 +242,7 @@ class RouteMatrixTest {
         return switch (identity) {
             case NOBODY -> cookie(SignInToken.create());
             case REMOVED -> removedCookie;
+            case FOREIGN -> signIn(identity, SignIn.Method.METHOD_HOST_ACCOUNT);
             default -> signIn(identity, SignIn.Method.METHOD_DIRECTORY);
         };
     }

@@ -10,6 +10,7 @@ import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.schema.Changes;
 import io.usher.node.cli.security.LockoutOption;
+import io.usher.node.siteconfig.section.HostAccountsSection;
 import io.usher.node.siteconfig.section.PortalSection;
 import io.usher.node.wire.AlwaysOn;
 import io.usher.node.wire.ConfigTexts;
@@ -159,7 +160,14 @@ abstract class ConfigChangeCommand extends ChangeCommand {
                 .flatMap(section -> section.getSettingsList().stream())
                 .filter(setting -> keys.contains(setting.getKey()))
                 .toList();
-        printer.list(response, changed, layout(after));
+        Map<String, List<String>> stored = new HashMap<>(after);
+        // The site itself sets this key when its last other sign-in method is removed.
+        changed.stream()
+                .filter(setting -> setting.getKey().equals(HostAccountsSection.ENABLED.name()) && !setting.getIsSet())
+                .filter(setting ->
+                        after.getOrDefault(setting.getKey(), List.of()).isEmpty())
+                .forEach(setting -> stored.put(setting.getKey(), List.of("false")));
+        printer.list(response, changed, layout(stored));
         if (changed.isEmpty()) {
             printNote("Nothing to change: the site already has this configuration");
         } else {

@@ -16,7 +16,8 @@ public final class HostAccountsSection implements ConfigSection {
                     OptionTypes.BOOLEAN,
                     "true",
                     "Whether users can sign in with their accounts on the session hosts, verified through PAM.",
-                    "Default: true if neither a directory nor OpenID Connect is configured."));
+                    "Default: true until a directory or OpenID Connect is configured. Once they are off, only",
+                    "true turns them on again."));
 
     @Override
     public String id() {

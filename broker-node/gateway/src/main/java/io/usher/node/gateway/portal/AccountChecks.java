@@ -21,6 +21,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,19 +47,27 @@ final class AccountChecks {
     private final Vertx vertx;
     private final SiteClient brokers;
     private final Supplier<SignInMethods> methods;
+    private final Supplier<CompletionStage<Set<SignIn.Method>>> accepted;
     private final AtomicInteger running = new AtomicInteger();
 
     /** An account that is still good, and the secret for its next check. */
     private record Standing(List<String> groups, CheckCredential credential) {}
 
-    AccountChecks(Vertx vertx, SiteClient brokers, Supplier<SignInMethods> methods) {
+    /** @param accepted the methods whose sign-ins count at this portal */
+    AccountChecks(
+            Vertx vertx,
+            SiteClient brokers,
+            Supplier<SignInMethods> methods,
+            Supplier<CompletionStage<Set<SignIn.Method>>> accepted) {
+        this.accepted = accepted;
         this.vertx = vertx;
         this.brokers = brokers;
         this.methods = methods;
     }
 
     /**
-     * Reads a sign-in, and checks its account if that is due. Empty if it has ended.
+     * Reads a sign-in, and checks its account if that is due. Empty if it has ended, or if this portal lacks its
+     * method.
      *
      * @param withSecrets adds what the cookie holds
      */
@@ -80,13 +89,23 @@ final class AccountChecks {
                 .addAllCheckedMethods(checked)
                 .build();
         return after(brokers.callAsync(SignInServiceGrpc.getGetSignInMethod(), request))
-                .compose(answer -> {
+                .compose(answer -> accepts(answer.getSignIn().getMethod()).compose(isAccepted -> {
+                    if (!isAccepted) {
+                        return Future.succeededFuture(Optional.<Visitor>empty());
+                    }
                     Visitor visitor = visitorOf.apply(answer.getSignIn());
                     return answer.getCredential().isEmpty()
                             ? Future.succeededFuture(Optional.of(visitor))
                             : check(visitor, answer.getCredential());
-                })
+                }))
                 .recover(AccountChecks::emptyIfEnded);
+    }
+
+    /** A console link does not wait for the site's settings, since it is the way to repair them. */
+    private Future<Boolean> accepts(SignIn.Method method) {
+        return method == SignIn.Method.METHOD_CALLER
+                ? Future.succeededFuture(true)
+                : after(accepted.get()).map(known -> known.contains(method));
     }
 
     private static Future<Optional<Visitor>> emptyIfEnded(Throwable cause) {

@@ -5,11 +5,13 @@ import io.usher.client.SiteClient;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
+import io.usher.node.gateway.site.PortalSettings;
 import io.usher.proto.v1.CreateChallengeRequest;
 import io.usher.proto.v1.EnrollSecondFactorRequest;
 import io.usher.proto.v1.FactorClient;
 import io.usher.proto.v1.GetSecondFactorOptionsRequest;
 import io.usher.proto.v1.SecondFactorServiceGrpc;
+import io.usher.proto.v1.SignIn;
 import io.usher.proto.v1.VerifySecondFactorRequest;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -18,9 +20,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Passes a second factor between the browser and the brokers, which verify it. Thread-safe. */
-record FactorRoutes(SiteClient brokers, SignInCookies cookies) {
+record FactorRoutes(SiteClient brokers, SignInCookies cookies, PortalSettings settings) {
 
     private static final Map<String, CreateChallengeRequest.Purpose> PURPOSES = Map.of(
             "enroll-totp", CreateChallengeRequest.Purpose.PURPOSE_ENROLL_TOTP,
@@ -31,17 +36,24 @@ record FactorRoutes(SiteClient brokers, SignInCookies cookies) {
     private static final int QUIET_ZONE = 4;
 
     void addTo(Router router) {
-        router.post("/api/factor/options").handler(Replies.json(this::options));
-        router.post("/api/factor/challenge").handler(Replies.json(this::challenge));
-        router.post("/api/factor/verify").handler(Replies.json(this::verify));
-        router.post("/api/factor/enroll").handler(Replies.json(this::enroll));
+        router.post("/api/factor/options").handler(Replies.json(withClient(this::options)));
+        router.post("/api/factor/challenge").handler(Replies.json(withClient(this::challenge)));
+        router.post("/api/factor/verify").handler(Replies.json(withClient(this::verify)));
+        router.post("/api/factor/enroll").handler(Replies.json(withClient(this::enroll)));
         router.post("/api/factor/cancel")
                 .handler(Replies.json(exchange ->
                         cookies.delete(exchange, cookies.token(exchange)).map(JsonObject.of())));
     }
 
-    private FactorClient client(Exchange exchange) {
+    private Function<Exchange, Future<JsonObject>> withClient(
+            BiFunction<Exchange, FactorClient, Future<JsonObject>> route) {
+        return exchange -> exchange.after(settings.awaitAccepted())
+                .compose(accepted -> route.apply(exchange, client(exchange, accepted)));
+    }
+
+    private FactorClient client(Exchange exchange, Set<SignIn.Method> accepted) {
         return FactorClient.newBuilder()
+                .addAllAcceptedMethods(accepted)
                 .setToken(cookies.token(exchange))
                 .setAddress(exchange.client().getHostAddress())
                 .setOrigin(exchange.origin())
@@ -49,10 +61,9 @@ record FactorRoutes(SiteClient brokers, SignInCookies cookies) {
                 .build();
     }
 
-    private Future<JsonObject> options(Exchange exchange) {
-        GetSecondFactorOptionsRequest request = GetSecondFactorOptionsRequest.newBuilder()
-                .setClient(client(exchange))
-                .build();
+    private Future<JsonObject> options(Exchange exchange, FactorClient client) {
+        GetSecondFactorOptionsRequest request =
+                GetSecondFactorOptionsRequest.newBuilder().setClient(client).build();
         return exchange.after(brokers.callAsync(SecondFactorServiceGrpc.getGetSecondFactorOptionsMethod(), request))
                 .map(found -> JsonObject.of(
                         "user", found.getUser(),
@@ -63,9 +74,9 @@ record FactorRoutes(SiteClient brokers, SignInCookies cookies) {
                         "passkeysPossible", found.getPasskeysPossible()));
     }
 
-    private Future<JsonObject> challenge(Exchange exchange) {
+    private Future<JsonObject> challenge(Exchange exchange, FactorClient client) {
         CreateChallengeRequest request = CreateChallengeRequest.newBuilder()
-                .setClient(client(exchange))
+                .setClient(client)
                 .setPurpose(Optional.ofNullable(PURPOSES.get(exchange.text("purpose")))
                         .orElseThrow(() -> PortalException.malformed("a known purpose")))
                 .build();
@@ -97,9 +108,9 @@ record FactorRoutes(SiteClient brokers, SignInCookies cookies) {
         return "data:image/svg+xml;base64," + Base64.getEncoder().encodeToString(svg.getBytes(StandardCharsets.UTF_8));
     }
 
-    private Future<JsonObject> verify(Exchange exchange) {
+    private Future<JsonObject> verify(Exchange exchange, FactorClient client) {
         VerifySecondFactorRequest request = VerifySecondFactorRequest.newBuilder()
-                .setClient(client(exchange))
+                .setClient(client)
                 .setCode(code(exchange))
                 .setPasskey(exchange.optionalText("passkey").orElse(""))
                 .build();
@@ -107,9 +118,9 @@ record FactorRoutes(SiteClient brokers, SignInCookies cookies) {
                 .map(verdict -> accepted(verdict.getAccepted(), request.getPasskey()));
     }
 
-    private Future<JsonObject> enroll(Exchange exchange) {
+    private Future<JsonObject> enroll(Exchange exchange, FactorClient client) {
         EnrollSecondFactorRequest request = EnrollSecondFactorRequest.newBuilder()
-                .setClient(client(exchange))
+                .setClient(client)
                 .setCode(code(exchange))
                 .setPasskey(exchange.optionalText("passkey").orElse(""))
                 .build();

@@ -140,7 +140,7 @@ public final class Portal implements AutoCloseable {
         SiteClient brokers = assigner.brokers();
         Catalog catalog = new Catalog(brokers, assigner.gateway());
         PortalMetrics metrics = new PortalMetrics(registry);
-        AccountChecks accounts = new AccountChecks(vertx, brokers, settings::methods);
+        AccountChecks accounts = new AccountChecks(vertx, brokers, settings::methods, settings::awaitAccepted);
         SignInCookies cookies = new SignInCookies(brokers, accounts);
         Replies replies = new Replies();
         Attempts attempts = new Attempts(brokers, replies);
@@ -152,7 +152,7 @@ public final class Portal implements AutoCloseable {
                         exchange -> cookies.findInBackground(exchange).map(Optional::isPresent)));
         OidcRoutes provider = new OidcRoutes(settings, cookies, replies, attempts);
         new SignInRoutes(cookies, settings, new PasswordChecks(brokers), provider, metrics, attempts).addTo(router);
-        new FactorRoutes(brokers, cookies).addTo(router);
+        new FactorRoutes(brokers, cookies, settings).addTo(router);
         new LaunchRoutes(assigner, cookies, catalog, new RdpDownloads(config, settings, tokens, brokers)).addTo(router);
         router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
         router.post("/api/client-crash").handler(Replies.json(cookies.required(new ClientCrashRoute(metrics)::report)));

@@ -1,5 +1,6 @@
 package io.usher.node.gateway.site;
 
+import com.google.common.collect.Maps;
 import com.google.common.net.HostAndPort;
 import io.usher.node.config.Address;
 import io.usher.node.gateway.config.PortalConfig;
@@ -16,11 +17,14 @@ import io.usher.node.siteconfig.section.HttpProxySection;
 import io.usher.node.siteconfig.section.OidcSection;
 import io.usher.node.siteconfig.section.WindowsSection;
 import io.usher.node.web.OutboundProxy;
+import io.usher.proto.v1.SignIn.Method;
 import java.io.IOException;
 import java.net.ProxySelector;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -39,6 +43,7 @@ public final class PortalSettings implements AutoCloseable {
     private final SiteFollower site;
     private final OutboundProxy proxy;
     private volatile SignInMethods methods = SignInMethods.NONE;
+    private volatile Set<Method> accepted = Set.of();
     private volatile WindowsDomain windows;
     private volatile ConfigValues proxyValues = ConfigValues.NONE;
 
@@ -83,6 +88,7 @@ public final class PortalSettings implements AutoCloseable {
             provider = Optional.of(new OidcClient(config.oidc().get(), proxy));
         }
         methods = new SignInMethods(config.hostAccounts(), directory, provider, false);
+        accepted = accepted(config.hostAccounts(), directory.isPresent(), provider.isPresent());
     }
 
     private void followSignIn() {
@@ -100,7 +106,17 @@ public final class PortalSettings implements AutoCloseable {
             // A section that is set but unusable must not send the directory's passwords to the hosts.
             boolean isDefault = Stream.of(DIRECTORY, PROVIDER, HOST_ACCOUNTS).noneMatch(site::isSet);
             methods = new SignInMethods(hostAccounts.orElse(isDefault), directory, provider, true);
+            accepted = accepted(methods.hostAccounts(), site.isSet(DIRECTORY), site.isSet(PROVIDER));
         });
+    }
+
+    private static Set<Method> accepted(boolean hostAccounts, boolean directory, boolean provider) {
+        Map<Method, Boolean> all = Map.of(
+                Method.METHOD_HOST_ACCOUNT, hostAccounts,
+                Method.METHOD_DIRECTORY, directory,
+                Method.METHOD_OPENID_CONNECT, provider,
+                Method.METHOD_CALLER, true);
+        return Set.copyOf(Maps.filterValues(all, isOn -> isOn).keySet());
     }
 
     /** The previous one is not closed: it holds only the connections of checks in progress, which may finish. */
@@ -142,6 +158,11 @@ public final class PortalSettings implements AutoCloseable {
         return config.setsSignIn()
                 ? CompletableFuture.completedFuture(methods)
                 : site.firstRead().thenApply(read -> methods);
+    }
+
+    /** The same for the methods whose sign-ins count here, even if their settings could not be applied. */
+    public CompletionStage<Set<Method>> awaitAccepted() {
+        return awaitMethods().thenApply(known -> accepted);
     }
 
     /** The same for the domain. */

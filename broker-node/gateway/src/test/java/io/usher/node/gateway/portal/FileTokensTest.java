@@ -31,6 +31,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,7 +69,11 @@ class FileTokensTest {
                         "other",
                         SessionReachability.ALWAYS,
                         new LogonReports(brokers, new PrometheusRegistry())),
-                new AccountChecks(vertx, brokers, () -> SignInMethods.NONE),
+                new AccountChecks(
+                        vertx,
+                        brokers,
+                        () -> SignInMethods.NONE,
+                        () -> CompletableFuture.completedFuture(Set.of(SignIn.Method.METHOD_HOST_ACCOUNT))),
                 () -> Instant.now().plus(later));
     }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The WebSocket of a desktop's page. */
 final class TabClient implements WebSocket.Listener {
     final CompletableFuture<String> reason = new CompletableFuture<>();
+    final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     final AtomicLong received = new AtomicLong();
     final AtomicBoolean isReading = new AtomicBoolean(true);
     final WebSocket socket;
@@ -59,5 +60,16 @@ final class TabClient implements WebSocket.Listener {
         }
         from.request(1);
         return CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public CompletionStage<?> onClose(WebSocket from, int status, String text) {
+        closed.complete(true);
+        return closed;
+    }
+
+    @Override
+    public void onError(WebSocket from, Throwable error) {
+        closed.complete(true);
     }
 }

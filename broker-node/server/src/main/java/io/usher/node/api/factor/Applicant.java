@@ -49,6 +49,7 @@ record Applicant(
         return view.security()
                 .signIn(browser.tokenSha256())
                 .filter(signIn -> !signIn.under(view.securitySettings()).isOver(now))
+                .filter(signIn -> browser.accepts(signIn.claims().method()))
                 .map(signIn -> new Applicant(
                         signIn,
                         factors.of(signIn.user()).orElseGet(() -> UserFactors.none(signIn.id(), signIn.user())),

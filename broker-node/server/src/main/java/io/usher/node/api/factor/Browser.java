@@ -1,19 +1,27 @@
 package io.usher.node.api.factor;
 
 import io.usher.core.model.NetworkAddress;
+import io.usher.core.model.security.SignInMethod;
 import io.usher.node.api.field.FieldChecks;
+import io.usher.node.api.mapping.EnumMapping;
 import io.usher.node.factor.Passkeys;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.FactorClient;
+import io.usher.proto.v1.SignIn;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The checked form of {@link FactorClient}. Secrets go no further than this class: only their hashes do.
  *
  * @param linkSha256 empty without a link
+ * @param acceptedMethods empty for all
  */
-record Browser(String tokenSha256, String address, String origin, String linkSha256) {
+record Browser(
+        String tokenSha256, String address, String origin, String linkSha256, List<SignIn.Method> acceptedMethods) {
 
+    private static final EnumMapping<SignInMethod, SignIn.Method> METHODS =
+            EnumMapping.of(SignInMethod.class, SignIn.Method.class, "METHOD_");
     private static final int MAX_ADDRESS = 64;
     private static final int MAX_ORIGIN = 300;
 
@@ -37,7 +45,13 @@ record Browser(String tokenSha256, String address, String origin, String linkSha
                 // The zone of an IPv6 address is free text.
                 address.replaceFirst("(?s)%.*", ""),
                 client.getOrigin(),
-                link.isEmpty() ? "" : SignInToken.sha256(link)));
+                link.isEmpty() ? "" : SignInToken.sha256(link),
+                client.getAcceptedMethodsList()));
+    }
+
+    /** Whether its portal has a method. */
+    boolean accepts(SignInMethod method) {
+        return acceptedMethods.isEmpty() || acceptedMethods.contains(METHODS.toProto(method));
     }
 
     Optional<Passkeys> passkeys(Applicant applicant) {

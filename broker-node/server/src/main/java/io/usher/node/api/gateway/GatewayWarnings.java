@@ -41,7 +41,7 @@ public final class GatewayWarnings {
         }
         if (GatewaySections.lacksSignIn(view)) {
             found.add(ConditionType.NO_SIGN_IN_METHOD.of("no sign-in method is enabled; set a directory or an identity"
-                    + " provider, or run 'usher site config unset sign-in.host-accounts'"));
+                    + " provider, or run 'usher site config set sign-in.host-accounts=true'"));
         }
         found.addAll(SharedAddressStatus.of(view).conditions());
         return found;

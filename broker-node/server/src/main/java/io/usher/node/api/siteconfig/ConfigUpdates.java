@@ -110,6 +110,7 @@ public final class ConfigUpdates {
                                     .setHeader(call.header(Call.accepted(committed)))
                                     .addAllChangedKeys(after.differences(before))
                                     .addAllWarnings(warnings)
+                                    .addAllWarnings(update.warnings(after))
                                     .addAllWarnings(ignored(before, after))
                                     .addAllWarnings(current.signIns().warnings(after))
                                     .setEndedSignIns(current.signIns().count(after))

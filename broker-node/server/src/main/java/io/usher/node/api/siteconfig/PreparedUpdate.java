@@ -11,12 +11,19 @@ import io.usher.node.configstore.ConfiguredMethods;
 import io.usher.node.configstore.Keyring;
 import io.usher.node.factor.SiteKey;
 import io.usher.node.siteconfig.ConfigCatalog;
+import io.usher.node.siteconfig.section.HostAccountsSection;
+import io.usher.proto.v1.SiteConfigValue;
 import io.usher.proto.v1.UpdateSiteConfigRequest;
 import java.util.List;
 import java.util.Optional;
 
 /** A change of the configuration with the site keys that it needs, so that it becomes a command without waiting. */
 public final class PreparedUpdate {
+    private static final SiteConfigValue NO_HOST_ACCOUNTS = SiteConfigValue.newBuilder()
+            .setKey(HostAccountsSection.ENABLED.name())
+            .addValues("false")
+            .build();
+
     private final ConfigCatalog catalog;
     private final UpdateSiteConfigRequest request;
     private final Keyring keyring;
@@ -46,8 +53,24 @@ public final class PreparedUpdate {
                     Refusal.of(RefusalReason.ETAG_MISMATCH, "expected", etag, "found", current.changed()));
         }
         SiteKey key = sealingKey.orElseGet(SiteKey::create);
+        ConfiguredMethods methods = new ConfiguredMethods(current);
         SiteConfig after = new ConfigDraft(current, keyring, key, request.getChangesList()).toSave(catalog);
-        return replacement(after, new ConfiguredMethods(current).endedBy(after));
+        if (methods.fallsBackIn(after)) {
+            after = new ConfigDraft(after, keyring, key, List.of(NO_HOST_ACCOUNTS)).toSave(catalog);
+        }
+        return replacement(after, methods.endedBy(after));
+    }
+
+    /** Returns a warning if the change leaves no way to sign in, and has not turned host accounts off itself. */
+    public List<String> warnings(SiteConfig after) {
+        List<SiteConfigValue> changes = request.getChangesList();
+        boolean isUnexpected = new ConfiguredMethods(after).enabled().isEmpty()
+                && changes.stream().anyMatch(change -> change.getKey().startsWith("sign-in."))
+                && !changes.contains(NO_HOST_ACCOUNTS);
+        return isUnexpected
+                ? List.of("no sign-in method is left, and host accounts stay off; to turn them on, run"
+                        + " 'usher site config set sign-in.host-accounts=true'")
+                : List.of();
     }
 
     /** Returns the command that stores a configuration under the fingerprint of this request. */
