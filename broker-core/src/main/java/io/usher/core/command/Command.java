@@ -47,6 +47,7 @@ public sealed interface Command
                 MoveHost,
                 RecordHostIdentity,
                 AdoptClone,
+                AdoptDomain,
                 PermitClone,
                 PermitPowerCall,
                 PromoteBroker,

@@ -110,15 +110,30 @@ final class SignInDecider {
                 return refusal.get();
             }
             if (command.account()
-                    .filter(account -> isOfAnother(command.claims().user(), account))
+                    .filter(account -> !reusesNames(command)
+                            && isOfAnother(command.claims().user(), account))
                     .isPresent()) {
                 return Ruling.refuse(
                         RefusalReason.ACCOUNT_MISMATCH, "user", command.claims().user());
             }
+            command.account().ifPresent(account -> followRename(command.claims().user(), account));
             add(command, link);
-            command.account().ifPresent(account -> linkAccount(command.claims().user(), account));
+            command.account().ifPresent(account -> linkAccount(command, account));
         }
         return new Ruling(new Answer.Done(), events);
+    }
+
+    /** Only administrators name the accounts of a directory, and an import gives all of them new ids. */
+    private boolean reusesNames(CreateSignIn command) {
+        return command.claims().method() == SignInMethod.DIRECTORY
+                && view.names().distinct();
+    }
+
+    private void followRename(UserName user, ProviderAccount account) {
+        security.linkedAccounts()
+                .renamedFrom(account, user)
+                .filter(former -> view.names().distinct())
+                .ifPresent(former -> events.addAll(new Rename(view, context, account, former, user).events()));
     }
 
     /** A name has several links to one provider after the site has begun to ignore domains. */
@@ -131,12 +146,15 @@ final class SignInDecider {
         return !linked.isEmpty() && !linked.contains(account);
     }
 
-    private void linkAccount(UserName user, ProviderAccount account) {
+    private void linkAccount(CreateSignIn command, ProviderAccount account) {
+        UserName user = command.claims().user();
         UserRecords<LinkedAccount> table = security.linkedAccounts();
         LinkedAccount added = new LinkedAccount(
                 context.position(), user, account, context.now().plus(ACCOUNT_KEPT));
         List<LinkedAccount> renewed = table.of(user).stream()
-                .filter(known -> known.account().equals(account))
+                .filter(known -> known.account().equals(account)
+                        || (reusesNames(command)
+                                && known.account().providerSha256().equals(account.providerSha256())))
                 .toList();
         events.add(new AccountsLinked(List.copyOf(displaced(table, renewed, added)), Optional.of(added)));
     }

@@ -1,5 +1,6 @@
 package io.usher.core.decide;
 
+import io.usher.core.command.AdoptDomain;
 import io.usher.core.command.Answer;
 import io.usher.core.command.Answer.SiteAnswer;
 import io.usher.core.command.CommandContext;
@@ -13,6 +14,7 @@ import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.command.UpdateSite;
 import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.decide.common.CommandTable;
+import io.usher.core.decide.common.KnownDomains;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.decide.upgrade.StrictUpgrade;
 import io.usher.core.event.Event;
@@ -37,6 +39,7 @@ import java.util.stream.Stream;
 final class SiteDecider {
 
     static final CommandTable<SiteDecider> COMMANDS = CommandTable.of(SiteDecider::new)
+            .on(AdoptDomain.class, SiteDecider::adopt)
             .on(FoundSite.class, SiteDecider::found)
             .on(RaiseFeatureLevel.class, SiteDecider::raise)
             .on(SetLogTime.class, (decider, command) -> decider.setTime())
@@ -73,6 +76,13 @@ final class SiteDecider {
                 command.expected(), site -> site.with(command.displayName(), command.settings(), context.position()));
     }
 
+    /** A site of this level has been founded. */
+    private Ruling adopt(AdoptDomain command) {
+        Site site = view.site().orElseThrow();
+        Site adopting = site.withDomainOr(Optional.of(command.domain()));
+        return adopting.equals(site) ? Ruling.done() : Ruling.done(new SiteChanged(adopting));
+    }
+
     private Ruling updateSecurity(UpdateSecuritySettings command) {
         return change(command.expected(), site -> site.with(command.security(), context.position()));
     }
@@ -92,7 +102,9 @@ final class SiteDecider {
 
     private List<Event> configChanged(SiteConfig config, List<SignInMethod> endedMethods) {
         List<Event> events = new ArrayList<>();
-        events.add(new SiteChanged(view.site().orElseThrow().withConfig(Optional.of(config))));
+        Site site = view.site().orElseThrow().withConfig(Optional.of(config));
+        boolean hasDomain = site.featureLevel().covers(FeatureLevel.DISTINCT_PEOPLE);
+        events.add(new SiteChanged(hasDomain ? site.withDomainOr(Optional.empty()) : site));
         List<SignIn> ended = view.security().signIns().all().stream()
                 .filter(signIn -> endedMethods.contains(signIn.claims().method()))
                 .toList();

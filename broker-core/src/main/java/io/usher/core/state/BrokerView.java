@@ -28,13 +28,12 @@ import io.usher.core.model.resource.FilterFacts;
 import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.GroupMatch;
+import io.usher.core.model.resource.Memberships;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.schedule.Schedule;
 import io.usher.core.model.schedule.ScheduleBatch;
 import io.usher.core.model.schedule.ScheduleId;
-import io.usher.core.model.security.GroupNames;
-import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.security.SecuritySettings;
@@ -108,19 +107,14 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
 
     /** What access rules compare for a request. */
     default FilterFacts factsOf(FilterFacts.Requester requester, LogTime now) {
-        GroupNames rule = site().filter(site -> !requester.groups().isEmpty())
-                .map(site -> GroupNames.of(site, sourceName(requester).value()))
-                .orElseGet(() -> GroupNames.withoutDomains(names()));
-        return FilterFacts.of(rule, GroupMatch.of(featureLevel(), securitySettings()), requester, now, featureLevel());
-    }
-
-    /** An RDP client chooses its user's domain, so groups from a sign-in go with the name of that sign-in. */
-    private UserName sourceName(FilterFacts.Requester requester) {
-        return security().knownGroups().of(requester.user()).stream()
-                .filter(known -> known.groups().contains(requester.groups().get(0)))
-                .reduce((earlier, later) -> later)
-                .map(KnownGroups::user)
-                .orElse(requester.user());
+        NameForm names = names();
+        return new FilterFacts(
+                names.distinct() ? security().linkedAccounts().formerNames(requester.user()) : List.of(),
+                Memberships.of(names, GroupMatch.of(featureLevel(), securitySettings()), requester.groups()),
+                requester,
+                now,
+                names,
+                featureLevel().covers(FeatureLevel.UNKNOWN_DENIES));
     }
 
     /** Whether a sign-in has any second factor that it needs, and no expired password. Until then it does not count. */

@@ -12,7 +12,6 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
-import io.usher.core.model.security.LinkedAccount;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.RoleTable;
@@ -20,8 +19,10 @@ import io.usher.core.model.security.SignIn;
 import io.usher.core.state.factor.FactorTables;
 import io.usher.core.state.factor.FactorView;
 import io.usher.core.state.gateway.GatewayView;
+import io.usher.core.state.table.AccountLinks;
 import io.usher.core.state.table.EnrollmentTable;
 import io.usher.core.state.table.Enrollments;
+import io.usher.core.state.table.LinkedAccounts;
 import io.usher.core.state.table.RotationTable;
 import io.usher.core.state.table.Rotations;
 import io.usher.core.state.table.UserRecords;
@@ -42,13 +43,13 @@ final class Security implements SecurityView {
     private final SortedMap<String, SignIn> signInsByToken = new TreeMap<>();
     final UserTable<KnownGroups> knownGroups = new UserTable<>();
     private final UserTable<KnownBrowser> knownBrowsers = new UserTable<>();
-    private final UserTable<LinkedAccount> linkedAccounts = new UserTable<>();
+    private final AccountLinks linkedAccounts = new AccountLinks();
     final EnrollmentTable enrollments = new EnrollmentTable();
     final RotationTable rotations = new RotationTable();
     final FactorTables factors = new FactorTables();
 
     void restore(SecurityImage image) {
-        roles = new RoleTable(image.roles(), image.revoked(), image.credentials(), roles.strict());
+        roles = new RoleTable(image.roles(), image.revoked(), image.credentials(), roles.names(), roles.strict());
         joinTokens.clear();
         image.joinTokens().forEach(this::put);
         image.signIns().forEach(this::put);
@@ -127,6 +128,7 @@ final class Security implements SecurityView {
         knownBrowsers.name(names);
         linkedAccounts.name(names);
         factors.name(names);
+        roles = roles.with(names);
     }
 
     void record(AuditEntry entry) {
@@ -174,7 +176,7 @@ final class Security implements SecurityView {
     }
 
     @Override
-    public UserRecords<LinkedAccount> linkedAccounts() {
+    public LinkedAccounts linkedAccounts() {
         return linkedAccounts;
     }
 

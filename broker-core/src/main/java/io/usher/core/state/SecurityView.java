@@ -6,11 +6,11 @@ import io.usher.core.model.audit.AuditForgotten;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
-import io.usher.core.model.security.LinkedAccount;
 import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.security.SignIn;
 import io.usher.core.state.factor.FactorView;
 import io.usher.core.state.table.Enrollments;
+import io.usher.core.state.table.LinkedAccounts;
 import io.usher.core.state.table.Rotations;
 import io.usher.core.state.table.UserRecords;
 import java.util.Collection;
@@ -46,8 +46,8 @@ public interface SecurityView {
     /** The browsers in which users have signed in. */
     UserRecords<KnownBrowser> knownBrowsers();
 
-    /** The accounts at OpenID Connect providers to which user names belong. */
-    UserRecords<LinkedAccount> linkedAccounts();
+    /** The accounts in directories and at providers to which user names belong. */
+    LinkedAccounts linkedAccounts();
 
     /** The second factors of users and sign-ins. */
     FactorView secondFactors();

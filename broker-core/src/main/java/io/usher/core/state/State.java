@@ -45,6 +45,8 @@ public final class State implements BrokerView {
     final SortedMap<BrokerId, BrokerProfile> brokers = new TreeMap<>();
     final SortedMap<PoolId, Pool> pools = new TreeMap<>();
     final SortedMap<ResourceId, Resource> resources = new TreeMap<>();
+    // Follows from the site, and is needed too often to be derived each time.
+    private NameForm names = NameForm.TO_THE_LETTER;
     private final ResourceIndex resourceIndex = new ResourceIndex();
     final SortedMap<FolderId, Folder> folders = new TreeMap<>();
     final SortedMap<PoolId, HostId> cursors = new TreeMap<>();
@@ -79,7 +81,7 @@ public final class State implements BrokerView {
     void putSite(Site changed) {
         site = Optional.of(changed);
         // These tables look users up by name, and the site sets the rule for equal names.
-        NameForm names = names();
+        names = NameForm.of(changed);
         sessions.name(names);
         waiting.name(names);
         bindings.name(names);
@@ -100,6 +102,11 @@ public final class State implements BrokerView {
     @Override
     public Optional<Site> site() {
         return site;
+    }
+
+    @Override
+    public NameForm names() {
+        return names;
     }
 
     @Override

@@ -125,6 +125,7 @@ public record StateImage(
                 // A copy under another id runs beside the original, and must not take its users.
                 old.sharedAddress().filter(address -> id.equals(old.id())),
                 old.config(),
+                old.domain(),
                 old.changed()));
         image.brokers = List.of();
         image.pools = pools.stream().map(this::paused).toList();

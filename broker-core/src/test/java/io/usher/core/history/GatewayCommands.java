@@ -1,5 +1,6 @@
 package io.usher.core.history;
 
+import io.usher.core.command.AdoptDomain;
 import io.usher.core.command.Command;
 import io.usher.core.command.MarkGatewayDown;
 import io.usher.core.command.RegisterGateway;
@@ -12,6 +13,7 @@ import io.usher.core.model.broker.ConfigEntry;
 import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.core.model.security.SignInMethod;
+import io.usher.core.model.security.SiteDomain;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +24,7 @@ final class GatewayCommands {
 
     static Command next(Chance chance) {
         GatewayId id = new GatewayId("gw" + chance.between(1, 2));
-        return switch (chance.between(1, 7)) {
+        return switch (chance.between(1, 8)) {
             case 1 -> new MarkGatewayDown(id);
             case 2 -> new RemoveGateway(id);
             case 3 ->
@@ -36,6 +38,9 @@ final class GatewayCommands {
                         List.of(new ConfigEntry("mail.from", List.of("x"), chance.oneOf(List.of("", "k1")))),
                         chance.between(0, 9),
                         chance.oneOf(List.of(List.of(), List.of(SignInMethod.DIRECTORY))));
+            case 6 ->
+                new AdoptDomain(new SiteDomain(
+                        chance.oneOf(List.of("corp.example", "other")), chance.oneOf(List.of("", "acme"))));
             default -> new RegisterGateway(id, new GatewayProfile("1.0", "", List.of(), List.of()), chance.percent(30));
         };
     }

@@ -164,7 +164,7 @@ class LogonServiceTest {
         startAgent("lab-2", "lab", Optional.of(lab));
         startAgent("office-1", "office", Optional.of(office));
 
-        CheckPasswordResponse otto = check("Otto@corp.example", PASSWORD);
+        CheckPasswordResponse otto = check("Otto", PASSWORD);
         CheckPasswordResponse vera = check("vera", "wrong");
 
         assertThat(otto.getAccepted()).isTrue();
@@ -204,7 +204,7 @@ class LogonServiceTest {
         CompletableFuture<CheckPasswordResponse> waiting = CompletableFuture.supplyAsync(() -> check("otto", PASSWORD));
         await().atMost(LIMIT).until(() -> !office.attempts.isEmpty());
 
-        PrepareLogonResponse logon = prepare(assign("Otto@corp.example", "office"));
+        PrepareLogonResponse logon = prepare(assign("Otto", "office"));
 
         assertThat(logon.getCertificateSha256().toByteArray()).isEqualTo(certificate);
         assertThat(logon.getAccount()).isEqualTo("otto");

@@ -2,6 +2,7 @@ package io.usher.node.command;
 
 import io.usher.core.command.AdmitNext;
 import io.usher.core.command.AdoptClone;
+import io.usher.core.command.AdoptDomain;
 import io.usher.core.command.AdvanceRotation;
 import io.usher.core.command.ChallengeSignIn;
 import io.usher.core.command.Command;
@@ -74,6 +75,7 @@ import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.ShadowOutcome;
 import io.usher.core.model.security.SignInFailure;
 import io.usher.core.model.security.SignInSource;
+import io.usher.core.model.security.SiteDomain;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.SessionId;
 import java.time.Duration;
@@ -195,6 +197,7 @@ final class CommandsWithoutVerb {
                             new CloneIdentity(new Machine("kvm:vm1"), new UUID(0, 1).toString()),
                             Optional.empty()),
                     "the primary, for a desktop that the site has forgotten"),
+            Map.entry(new AdoptDomain(new SiteDomain("corp.example", "")), "a broker, for a host or a portal"),
             Map.entry(new EnrollClone(new HostId("h1"), "a".repeat(64), "b".repeat(64)), "a clone, at its first boot"),
             Map.entry(
                     new ReportPower(new HostId("h1"), new LogPosition(9, 0), Optional.empty()),

@@ -19,12 +19,16 @@ public record AccessChange(Kind kind, String subject, String detail) {
         ROLE_OF_GROUP,
         /** The group in the subject no longer matches the rule in the detail. */
         RULE_OF_GROUP,
+        /** The users of the domain in the subject, of whom the detail names some, are no longer those without one. */
+        DOMAIN,
+        /** The user in the subject loses the role in the detail. */
+        ROLE_OF_USER,
         /** The identity in the subject is an auditor, and loses the sign-ins and decisions. */
         AUDITOR
     }
 
     /** How the site's configuration names it. */
     String id() {
-        return (kind.name() + " " + subject + " " + detail).strip();
+        return (kind.name() + " " + subject + " " + (kind == Kind.DOMAIN ? "" : detail)).strip();
     }
 }

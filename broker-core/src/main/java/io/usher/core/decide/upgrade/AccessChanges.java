@@ -4,6 +4,7 @@ import io.usher.core.decide.upgrade.AccessChange.Kind;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.security.JoinPurpose;
+import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.RoleTable;
@@ -34,6 +35,11 @@ public final class AccessChanges {
         return view.site().map(site -> new AccessChanges(view, site).open()).orElse(List.of());
     }
 
+    /** The rule for names that the site has after the upgrade. */
+    public static NameForm namesAfter(BrokerView view) {
+        return NameForm.distinct(SeparatedUsers.withDomain(view, view.site().orElseThrow()));
+    }
+
     private List<AccessChange> open() {
         if (!site.featureLevel().covers(FeatureLevel.ALWAYS_STRICT)) {
             return coming();
@@ -61,6 +67,7 @@ public final class AccessChanges {
             case MACHINE -> !settings.strict();
             case TUNNELS -> !settings.closeTunnels();
             case ROLE_OF_GROUP, RULE_OF_GROUP -> settings.groupsFollowDomains();
+            case DOMAIN, ROLE_OF_USER -> true;
             case AUDITOR -> !settings.restrictAuditors();
         };
     }
@@ -75,6 +82,8 @@ public final class AccessChanges {
                                 kind, commonName(grant), grant.role().name()));
             case ROLE_OF_GROUP, RULE_OF_GROUP ->
                 new LostGroupMatches(view, site).find().filter(change -> change.kind() == kind);
+            case DOMAIN -> new SeparatedUsers(view, site).domains();
+            case ROLE_OF_USER -> new SeparatedUsers(view, site).roles();
             case AUDITOR -> auditors().map(identity -> new AccessChange(kind, identity, ""));
         };
     }

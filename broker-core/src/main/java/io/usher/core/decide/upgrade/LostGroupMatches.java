@@ -8,24 +8,23 @@ import io.usher.core.model.resource.GroupMatch;
 import io.usher.core.model.resource.Memberships;
 import io.usher.core.model.security.AccountNames;
 import io.usher.core.model.security.GroupName;
-import io.usher.core.model.security.GroupNames;
 import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.NameForm;
-import io.usher.core.model.security.Role;
+import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.RoleTable;
+import io.usher.core.model.security.SiteDomain;
 import io.usher.core.state.BrokerView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds the groups of recent sign-ins that matched a role or rule only because an unknown domain was dropped. */
+/** Finds the groups of recent sign-ins that matched a role or rule only because any domain was dropped. */
 final class LostGroupMatches {
     private final BrokerView view;
-    private final Site site;
-    private final NameForm names;
+    private final NameForm before;
+    private final NameForm after;
 
     /** By the form that their groups had when any domain was dropped. */
     private final Map<String, List<Grant>> grants = new TreeMap<>();
@@ -35,8 +34,8 @@ final class LostGroupMatches {
 
     LostGroupMatches(BrokerView view, Site site) {
         this.view = view;
-        this.site = site;
-        this.names = view.names();
+        this.before = new NameForm(false, site.settings().userDomains());
+        this.after = NameForm.distinct(SeparatedUsers.withDomain(view, site));
         view.folders()
                 .forEach(folder ->
                         index("folder " + folder.id(), folder.settings().filter()));
@@ -52,7 +51,7 @@ final class LostGroupMatches {
                                 criterion.kind() == CriterionKind.GROUP && !criterion.restricts(rule.effect()))
                         .forEach(criterion -> criterion
                                 .objects()
-                                .forEach(group -> grants.computeIfAbsent(names.user(group), form -> new ArrayList<>())
+                                .forEach(group -> grants.computeIfAbsent(before.user(group), form -> new ArrayList<>())
                                         .add(new Grant(rule.id() + " of " + owner, criterion.objects())))));
     }
 
@@ -65,30 +64,29 @@ final class LostGroupMatches {
     }
 
     private Stream<AccessChange> roles(KnownGroups known, String group) {
-        String dropped = names.user(group);
-        if (dropped.equals(names.group(group))) {
+        String dropped = before.user(group);
+        if (dropped.equals(after.group(group)) && SiteDomain.ofUser(dropped).isEmpty()) {
             return Stream.empty();
         }
-        Set<Role> before = view.roles().rolesOf(List.of("group:" + dropped));
-        if (before.isEmpty()) {
-            return Stream.empty();
-        }
-        Set<Role> after =
-                view.roles().rolesOf(AccountNames.of(site, known.user().value(), known.groups()));
-        return RoleTable.OF_PEOPLE.stream()
-                .filter(role -> before.contains(role) && !after.contains(role))
-                .map(role -> new AccessChange(Kind.ROLE_OF_GROUP, names.group(group), role.name()));
+        RoleTable table = view.roles().with(after);
+        return table.grants().stream()
+                .filter(grant -> grant.identity().matches("group:" + dropped))
+                .map(RoleGrant::role)
+                .filter(RoleTable.OF_PEOPLE::contains)
+                .filter(role -> !table.rolesOf(
+                                AccountNames.of(after, known.user().value(), known.groups()))
+                        .contains(role))
+                .map(role -> new AccessChange(Kind.ROLE_OF_GROUP, NameForm.fold(group), role.name()));
     }
 
     private Stream<AccessChange> rules(KnownGroups known, String group) {
-        return grants.getOrDefault(names.user(group), List.of()).stream()
+        return grants.getOrDefault(before.user(group), List.of()).stream()
                 .filter(grant -> !grant.groups().contains(group) && !stillMatches(grant, known))
                 .map(grant -> new AccessChange(Kind.RULE_OF_GROUP, group, grant.rule()));
     }
 
     private boolean stillMatches(Grant grant, KnownGroups known) {
-        Memberships own =
-                Memberships.of(GroupNames.of(site, known.user().value()), GroupMatch.KNOWN_DOMAINS, known.groups());
+        Memberships own = Memberships.of(after, GroupMatch.KNOWN_DOMAINS, known.groups());
         return grant.groups().stream().anyMatch(group -> own.contains(group, false));
     }
 }

@@ -36,7 +36,8 @@ public record StrictUpgrade(BrokerView view, Site before) {
     /** The raised site with what it keeps. */
     public Site adapt(Site raised, LogPosition position) {
         List<AccessChange> changes = new AccessChanges(view, before).coming();
-        Site site = raised.withSharedAddress(raised.sharedAddress().map(StrictUpgrade::withUnicast), position);
+        Site site = raised.withDomainOr(SeparatedUsers.withDomain(view, before).domain())
+                .withSharedAddress(raised.sharedAddress().map(StrictUpgrade::withUnicast), position);
         if (changes.stream().anyMatch(change -> change.kind() == AccessChange.Kind.HOST_ACCOUNTS)) {
             site = site.with(site.securitySettings().withHostAccountRoles(), position);
         }

@@ -9,5 +9,7 @@ public enum FactorChange {
     /** A code or a passkey was wrong, or had been used before. */
     REFUSED,
     /** The help desk removed all of them. */
-    RESET
+    RESET,
+    /** They went from the former name of an account to its new one. */
+    RENAMED
 }

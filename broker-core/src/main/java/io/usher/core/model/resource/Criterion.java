@@ -80,7 +80,7 @@ public record Criterion(CriterionKind kind, boolean negated, List<String> object
 
     private boolean isAs(String object, FilterFacts facts, FilterEffect effect) {
         return switch (kind) {
-            case USER -> facts.user().equals(facts.names().user(object));
+            case USER -> facts.isUser(object, restricts(effect));
             case GROUP -> facts.groups().contains(object, restricts(effect));
             case CLIENT_NAME -> isAs(object, facts.client().name());
             case CLIENT_OS -> isAs(object, facts.client().operatingSystem());

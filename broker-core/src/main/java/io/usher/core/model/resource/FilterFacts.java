@@ -2,9 +2,7 @@ package io.usher.core.model.resource;
 
 import io.usher.core.model.LogTime;
 import io.usher.core.model.UtcOffset;
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.GroupName;
-import io.usher.core.model.security.GroupNames;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.ClientInfo;
@@ -13,13 +11,22 @@ import java.util.List;
 /**
  * The data that filtering rules compare: user, client and time.
  *
- * @param user in the form in which names are compared
+ * @param formerNames those that the account of the user had before it was renamed
  * @param now log time of the request
  * @param names converts the names in rules to the same form
  * @param unknownDenies whether a fact that is unknown counts against the user
  */
 public record FilterFacts(
-        String user, Memberships groups, Requester requester, LogTime now, NameForm names, boolean unknownDenies) {
+        List<UserName> formerNames,
+        Memberships groups,
+        Requester requester,
+        LogTime now,
+        NameForm names,
+        boolean unknownDenies) {
+
+    public FilterFacts {
+        formerNames = List.copyOf(formerNames);
+    }
 
     /**
      * Who asks, and from where.
@@ -40,16 +47,20 @@ public record FilterFacts(
         }
     }
 
-    /** The data of a request. */
-    public static FilterFacts of(
-            GroupNames rule, GroupMatch match, Requester requester, LogTime now, FeatureLevel level) {
-        return new FilterFacts(
-                rule.names().user(requester.user()),
-                Memberships.of(rule, match, requester.groups()),
-                requester,
-                now,
-                rule.names(),
-                level.covers(FeatureLevel.UNKNOWN_DENIES));
+    /**
+     * Whether the user is one whom a rule names.
+     *
+     * @param restricts whether that counts against the user
+     */
+    boolean isUser(String named, boolean restricts) {
+        return isUser(requester.user(), named, restricts)
+                || formerNames.stream().anyMatch(former -> isUser(former, named, restricts));
+    }
+
+    private boolean isUser(UserName user, String named, boolean restricts) {
+        return restricts
+                ? names.mayBeUser(named, user.value())
+                : names.user(user).equals(names.user(named));
     }
 
     public ClientInfo client() {

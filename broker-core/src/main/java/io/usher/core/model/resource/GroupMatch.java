@@ -1,7 +1,6 @@
 package io.usher.core.model.resource;
 
 import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.security.GroupNames;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.SecuritySettings;
 
@@ -13,7 +12,7 @@ public enum GroupMatch {
     TO_RESTRICT,
     /** In all rules, whatever precedes a backslash or follows an '@': below feature level 7. */
     LIKE_USERS,
-    /** Where a match counts against the user, and elsewhere for the domains that {@link GroupNames} knows. */
+    /** Where a match counts against the user, and elsewhere for the domains that the site knows. */
     KNOWN_DOMAINS;
 
     /** The rule of a site. */
@@ -28,16 +27,12 @@ public enum GroupMatch {
     }
 
     /** The form of a group where a match counts for the user. */
-    GroupNames.Group granting(String group, GroupNames rule) {
-        return switch (this) {
-            case EXACT, TO_RESTRICT -> new GroupNames.Group(rule.names().group(group), "");
-            case LIKE_USERS -> new GroupNames.Group(rule.names().user(group), "");
-            case KNOWN_DOMAINS -> rule.parse(group);
-        };
+    String granting(String group, NameForm names) {
+        return this == LIKE_USERS ? names.user(group) : names.group(group);
     }
 
-    /** The form of a group where a match counts against the user, and so may be too wide. */
-    String restricting(String group, NameForm names) {
-        return this == EXACT ? names.group(group) : names.user(group);
+    /** Whether a match that counts against the user holds, which may be too wide. */
+    boolean restricts(String named, String group, NameForm names) {
+        return this == EXACT ? names.group(named).equals(names.group(group)) : names.mayBeGroup(named, group);
     }
 }

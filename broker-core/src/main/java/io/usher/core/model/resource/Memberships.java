@@ -1,34 +1,30 @@
 package io.usher.core.model.resource;
 
 import io.usher.core.model.security.GroupName;
-import io.usher.core.model.security.GroupNames;
-import io.usher.core.model.security.GroupNames.Group;
+import io.usher.core.model.security.NameForm;
 import java.util.List;
 
 /**
  * The groups of a user, prepared for the comparison with those in rules.
  *
  * @param granting for criteria in which a match counts for the user
- * @param restricting for criteria in which it counts against the user
  */
-public record Memberships(GroupNames rule, GroupMatch match, List<Group> granting, List<String> restricting) {
+public record Memberships(NameForm names, GroupMatch match, List<GroupName> groups, List<String> granting) {
     public Memberships {
+        groups = List.copyOf(groups);
         granting = List.copyOf(granting);
-        restricting = List.copyOf(restricting);
     }
 
     /** Prepares the groups of a request. */
-    public static Memberships of(GroupNames rule, GroupMatch match, List<GroupName> groups) {
-        return groups.isEmpty()
-                ? new Memberships(rule, match, List.of(), List.of())
-                : new Memberships(
-                        rule,
-                        match,
-                        groups.stream()
-                                .map(group -> match.granting(group.value(), rule))
-                                .toList(),
-                        groups.stream()
-                                .map(group -> match.restricting(group.value(), rule.names()))
+    public static Memberships of(NameForm names, GroupMatch match, List<GroupName> groups) {
+        return new Memberships(
+                names,
+                match,
+                groups,
+                groups.isEmpty()
+                        ? List.of()
+                        : groups.stream()
+                                .map(group -> match.granting(group.value(), names))
                                 .toList());
     }
 
@@ -38,11 +34,8 @@ public record Memberships(GroupNames rule, GroupMatch match, List<Group> grantin
      * @param restricts whether membership counts against the user
      */
     public boolean contains(String group, boolean restricts) {
-        if (restricts && restricting.contains(match.restricting(group, rule.names()))) {
-            return true;
-        }
-        Group named = match.granting(group, rule);
-        return (!restricts || match == GroupMatch.KNOWN_DOMAINS)
-                && granting.stream().anyMatch(own -> rule.isSame(own, named));
+        return restricts
+                ? groups.stream().anyMatch(own -> match.restricts(group, own.value(), names))
+                : granting.contains(match.granting(group, names));
     }
 }

@@ -25,9 +25,23 @@ public record IdentityPattern(String value) implements Comparable<IdentityPatter
 
     /**
      * Whether a name matches the pattern, also where one of them has letters and their accents as separate characters.
+     * A pattern for users or groups that names no domain covers none of their names that have one, unless it is a lone
+     * star: {@code user:a*} must not cover {@code acme\vera}, nor the users of another domain.
      */
     public boolean covers(String name) {
+        if (AccountNames.isOfAccount(value) && !value.endsWith(":*") && !namesDomain() && mayHaveDomain(name)) {
+            return false;
+        }
         return matches(name) || new IdentityPattern(NameForm.composed(value)).matches(NameForm.composed(name));
+    }
+
+    /** Whether it may be a pattern for users or groups with a domain. */
+    boolean namesDomain() {
+        return AccountNames.isOfAccount(value) && mayHaveDomain(value);
+    }
+
+    private static boolean mayHaveDomain(String name) {
+        return DomainRule.hasSeparator(name) || name.indexOf('+') >= 0;
     }
 
     /** Whether a name, prefixed with its kind, matches the pattern. Runs in O(pattern length * name length). */

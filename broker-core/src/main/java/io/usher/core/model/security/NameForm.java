@@ -6,6 +6,7 @@ import io.usher.core.model.broker.Site;
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Converts names to the canonical form in which they are compared: two names denote one user, or one group, if their
@@ -13,8 +14,8 @@ import java.util.Locale;
  * the site loses nothing.
  *
  * <p>Differences in case, letters with separate accents, wide and other compatible letters, invisible characters and
- * blanks at the ends do not matter, as in the directories that users come from (RFC 4518). For users the site decides
- * what domains mean.
+ * blanks at the ends do not matter, as in the directories that users come from (RFC 4518). {@link DomainRule} says what
+ * domains mean.
  *
  * <p>The form is computed where commands are decided, since names that entered the log earlier have none. So it must be
  * the same on every broker, and the Unicode tables of their JDKs are not. But Unicode guarantees that it never changes
@@ -24,17 +25,43 @@ import java.util.Locale;
  * @param toTheLetter whether names are the same only when they are equal: in sites below
  *     {@link FeatureLevel#FOLDED_NAMES}
  * @param domains which users with and without a domain are the same
+ * @param distinct whether only the site's own domain is dropped: from {@link FeatureLevel#DISTINCT_PEOPLE} on
  */
-public record NameForm(boolean toTheLetter, UserDomains domains) {
+public record NameForm(boolean toTheLetter, UserDomains domains, boolean distinct) {
 
     /** Compares names exactly. */
     public static final NameForm TO_THE_LETTER = new NameForm(true, UserDomains.DROPPED);
 
+    /** A rule of a site below {@link FeatureLevel#DISTINCT_PEOPLE}. */
+    public NameForm(boolean toTheLetter, UserDomains domains) {
+        this(toTheLetter, domains, false);
+    }
+
     /** The rule of a site. */
     public static NameForm of(Site site) {
+        if (site.featureLevel().covers(FeatureLevel.DISTINCT_PEOPLE)) {
+            return distinct(site);
+        }
         return site.featureLevel().covers(FeatureLevel.FOLDED_NAMES)
                 ? new NameForm(false, site.settings().userDomains())
                 : TO_THE_LETTER;
+    }
+
+    /** The rule that a site has or will have at {@link FeatureLevel#DISTINCT_PEOPLE}. */
+    public static NameForm distinct(Site site) {
+        UserDomains set = site.settings().userDomains();
+        return distinct(
+                set.domainsKept() ? set : site.domain().map(SiteDomain::aliases).orElse(set));
+    }
+
+    /** The rule with these aliases. */
+    public static NameForm distinct(UserDomains domains) {
+        return new NameForm(false, domains, true);
+    }
+
+    /** Whether the site would take the domain of a host or a portal as its own. */
+    public boolean awaitsDomain() {
+        return distinct && !domains.domainsKept();
     }
 
     /** Whether both names denote the same user. */
@@ -49,12 +76,51 @@ public record NameForm(boolean toTheLetter, UserDomains domains) {
 
     /** The form of a user who is named in a rule or as the owner of a host. */
     public String user(String name) {
-        return toTheLetter ? name : domains.apply(oneSigma(spelling(name)));
+        if (toTheLetter) {
+            return name;
+        }
+        return distinct ? rule().user(fold(name)) : domains.apply(fold(name));
     }
 
-    /** The form of a group with its domain. Where groups follow the rule for domains, they have the form of a user. */
+    /** The form of a group. */
     public String group(String name) {
-        return toTheLetter ? name : oneSigma(spelling(name));
+        if (toTheLetter) {
+            return name;
+        }
+        return distinct ? rule().group(fold(name)) : fold(name);
+    }
+
+    /** Whether a user may be the one whom a rule denies. In doubt the rule holds. */
+    public boolean mayBeUser(String denied, String user) {
+        return distinct
+                ? rule().mayBeUser(fold(denied), fold(user))
+                : user(denied).equals(user(user));
+    }
+
+    /** Whether a group may be the one that a rule denies. In doubt the rule holds. */
+    public boolean mayBeGroup(String denied, String group) {
+        return distinct
+                ? rule().mayBeGroup(fold(denied), fold(group))
+                : user(denied).equals(user(group));
+    }
+
+    /** The ways to write a user's name with its domain; none below the level that has an own domain. */
+    public Stream<String> spellingsOfUser(String name) {
+        return distinct ? rule().spellings(user(name), false) : Stream.empty();
+    }
+
+    /** The same for a group. */
+    public Stream<String> spellingsOfGroup(String name) {
+        return distinct ? rule().spellings(group(name), true) : Stream.empty();
+    }
+
+    private DomainRule rule() {
+        return new DomainRule(domains);
+    }
+
+    /** The form of a name whose domain stays as it is. */
+    public static String fold(String name) {
+        return oneSigma(spelling(name));
     }
 
     /** Which of the two lower-case sigmas it is depends on the letters around it. */

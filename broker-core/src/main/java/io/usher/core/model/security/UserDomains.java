@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * The meaning of a user's domain: {@code vera}, {@code CORP\vera} and {@code vera@corp.example}.
  *
- * @param domainsKept whether users of two domains are different; otherwise the domain is ignored
+ * @param domainsKept whether only the aliases count. Otherwise the site drops its own domain, and below feature level 7
+ *     every domain
  * @param domainAliases domains that have several names, at most 64, where domains are kept
  */
 public record UserDomains(boolean domainsKept, List<DomainAlias> domainAliases) {
@@ -68,7 +69,12 @@ public record UserDomains(boolean domainsKept, List<DomainAlias> domainAliases) 
         return dot < 0 ? domain : domain.substring(0, dot);
     }
 
-    /** The canonical form of a name in its spelling. */
+    /** The domain of names that have none; empty if there is no such alias. */
+    public String own() {
+        return canonical("");
+    }
+
+    /** The canonical form of a name in its spelling, below feature level 7. */
     String apply(String name) {
         if (domainAliases.isEmpty() && name.indexOf('@') < 0 && name.indexOf('\\') < 0) {
             return name;
@@ -84,11 +90,12 @@ public record UserDomains(boolean domainsKept, List<DomainAlias> domainAliases) 
 
     /** The domain that a name is an alias of, or else that name. */
     String canonical(String domain) {
-        return domainAliases.stream()
-                .filter(alias -> alias.alias().equals(domain))
-                .findFirst()
-                .map(DomainAlias::domain)
-                .orElse(domain);
+        for (DomainAlias alias : domainAliases) {
+            if (alias.alias().equals(domain)) {
+                return alias.domain();
+            }
+        }
+        return domain;
     }
 
     /** The index at which the domain begins in {@code vera@corp.example}, even with a second '@'; negative for none. */

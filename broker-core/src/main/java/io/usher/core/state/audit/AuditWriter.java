@@ -3,6 +3,7 @@ package io.usher.core.state.audit;
 import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
+import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.MoveHost;
 import io.usher.core.command.Reply;
 import io.usher.core.command.ResumePool;
@@ -33,6 +34,7 @@ import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.resource.Icon;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Session;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
@@ -69,25 +71,12 @@ public final class AuditWriter {
     /** The audit entry of a command, without its hash; empty for routine commands and for those that change nothing. */
     public static Optional<AuditEntry> entry(
             BrokerView before, CommandContext context, Command command, Reply reply, List<Event> events) {
-        if (command.isExemptFromAudit() || events.isEmpty() || !(reply instanceof Answer)) {
+        Optional<UserName> renamed = renamed(before, command);
+        if ((command.isExemptFromAudit() && renamed.isEmpty()) || events.isEmpty() || !(reply instanceof Answer)) {
             return Optional.empty();
         }
         AuditWriter writer = new AuditWriter(before);
-        if (command instanceof SignOutUser signOut && reply instanceof Answer.UserSignedOut ended) {
-            writer.add("users/" + signOut.user(), "signIns", Integer.toString(ended.signIns()), "0");
-        }
-        if (command instanceof SetLogTime set) {
-            long step = set.time().epochMillis() - context.now().epochMillis();
-            writer.add("sites/" + before.site().orElseThrow().id(), "logTime", "", "moved by " + step / 1_000 + " s");
-        }
-        if (command instanceof ResumePool resume) {
-            writer.add("pools/" + resume.id(), "resumed", "", "true");
-        }
-        if (command instanceof MoveHost move) {
-            String pool =
-                    before.host(move.id()).map(host -> host.pool().value()).orElse("");
-            writer.add("hosts/" + move.id(), "pool", pool, move.pool().value());
-        }
+        writer.take(context, command, reply);
         for (Event event : before.featureLevel().covers(FeatureLevel.REVISED_DECISIONS) ? fewFirst(events) : events) {
             if (writer.hasMore) {
                 break;
@@ -106,6 +95,39 @@ public final class AuditWriter {
                 writer.hasMore,
                 Reversal.needsFormer(command) ? writer.former : Optional.empty(),
                 ""));
+    }
+
+    /** The former name of an account that signs in under a new one, which changes the owners of hosts and roles. */
+    private static Optional<UserName> renamed(BrokerView before, Command command) {
+        return command instanceof CreateSignIn signIn && before.names().distinct()
+                ? signIn.account()
+                        .flatMap(account -> before.security()
+                                .linkedAccounts()
+                                .renamedFrom(account, signIn.claims().user()))
+                : Optional.empty();
+    }
+
+    /** Adds the changes that no event shows. */
+    private void take(CommandContext context, Command command, Reply reply) {
+        if (command instanceof CreateSignIn signIn) {
+            UserName user = signIn.claims().user();
+            add("users/" + user, "name", renamed(before, command).orElseThrow().value(), user.value());
+        }
+        if (command instanceof SignOutUser signOut && reply instanceof Answer.UserSignedOut ended) {
+            add("users/" + signOut.user(), "signIns", Integer.toString(ended.signIns()), "0");
+        }
+        if (command instanceof SetLogTime set) {
+            long step = set.time().epochMillis() - context.now().epochMillis();
+            add("sites/" + before.site().orElseThrow().id(), "logTime", "", "moved by " + step / 1_000 + " s");
+        }
+        if (command instanceof ResumePool resume) {
+            add("pools/" + resume.id(), "resumed", "", "true");
+        }
+        if (command instanceof MoveHost move) {
+            String pool =
+                    before.host(move.id()).map(host -> host.pool().value()).orElse("");
+            add("hosts/" + move.id(), "pool", pool, move.pool().value());
+        }
     }
 
     /** One command may change thousands of sessions and hosts: they must not displace the changes that it is about. */

@@ -24,7 +24,6 @@ import io.usher.core.model.schedule.ScheduleId;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.KnownBrowser;
 import io.usher.core.model.security.KnownGroups;
-import io.usher.core.model.security.LinkedAccount;
 import io.usher.core.model.security.RoleTable;
 import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.UserName;
@@ -38,6 +37,7 @@ import io.usher.core.state.StateImage;
 import io.usher.core.state.audit.AuditWriter;
 import io.usher.core.state.factor.FactorView;
 import io.usher.core.state.table.Enrollments;
+import io.usher.core.state.table.LinkedAccounts;
 import io.usher.core.state.table.Rotations;
 import io.usher.core.state.table.UserRecords;
 import java.util.ArrayList;
@@ -231,7 +231,7 @@ final class ProvisionalView implements Draft {
 
     @Override
     public SecurityView security() {
-        return new ProvisionalSecurity(roles, before.security());
+        return new ProvisionalSecurity(roles.with(names()), before.security());
     }
 
     @Override
@@ -287,7 +287,7 @@ final class ProvisionalView implements Draft {
         }
 
         @Override
-        public UserRecords<LinkedAccount> linkedAccounts() {
+        public LinkedAccounts linkedAccounts() {
             return before.linkedAccounts();
         }
 

@@ -163,14 +163,15 @@ record IdentityEvents(BrokerView before, CommandContext context, Outcome outcome
     }
 
     private void factorsChanged(SecondFactorsChanged changed) {
-        AccessKind kind = switch (changed.change()) {
-            case ENROLLED -> AccessKind.SECOND_FACTOR_ADDED;
-            case USED -> AccessKind.SECOND_FACTOR;
-            case REFUSED -> AccessKind.SECOND_FACTOR_FAILED;
-            case RESET -> AccessKind.SECOND_FACTOR_RESET;
-        };
         Who who = who(changed.factors().user(), changed.clientAddress());
-        add(kind, who, changed.kind().map(CommandEvents::word).orElse(""));
+        String kind = changed.kind().map(CommandEvents::word).orElse("");
+        switch (changed.change()) {
+            case ENROLLED -> add(AccessKind.SECOND_FACTOR_ADDED, who, kind);
+            case USED -> add(AccessKind.SECOND_FACTOR, who, kind);
+            case REFUSED -> add(AccessKind.SECOND_FACTOR_FAILED, who, kind);
+            case RESET -> add(AccessKind.SECOND_FACTOR_RESET, who, kind);
+            case RENAMED -> {} // The audit log has it.
+        }
     }
 
     /** An exemption, a locked code, or a factor of a kind that the user does not have. */

@@ -12,6 +12,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.usher.core.command.AdoptDomain;
 import io.usher.core.command.FoundSite;
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.RegisterHost;
@@ -25,6 +26,7 @@ import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.security.RoleTable;
+import io.usher.core.model.security.SiteDomain;
 import io.usher.node.api.access.Authorization;
 import io.usher.node.api.agent.AgentGrpc;
 import io.usher.node.api.agent.AgentNotices;
@@ -329,5 +331,11 @@ public final class ApiFixture implements AutoCloseable {
         whatIf.close();
         backup.close();
         record.close();
+    }
+
+    /** Makes corp.example the site's own domain. */
+    public ApiFixture inDomain() {
+        broker.apply(new AdoptDomain(new SiteDomain("corp.example", "")));
+        return this;
     }
 }

@@ -77,7 +77,7 @@ class FilterGrpcTest {
     void aGatewayThatKnowsNoGroupsGetsThoseOfTheLatestSignIn() {
         update(Resource.newBuilder().addFilterRules(STAFF).setDefaultEffect(FilterEffect.FILTER_EFFECT_DENY));
         AssignSessionRequest request = AssignSessionRequest.newBuilder()
-                .setUser("CORP\\Anna")
+                .setUser("Anna")
                 .setResource("resources/desk")
                 .setUseKnownGroups(true)
                 .build();

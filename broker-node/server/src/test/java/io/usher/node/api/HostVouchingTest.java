@@ -3,12 +3,14 @@ package io.usher.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.usher.core.command.AdoptDomain;
 import io.usher.core.command.DeleteSignIn;
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.SecuritySettings;
+import io.usher.core.model.security.SiteDomain;
 import io.usher.node.api.agent.HostAccountRechecks;
 import io.usher.proto.v1.CheckPasswordResponse;
 import io.usher.proto.v1.ConnectRequest.Answer.Outcome;
@@ -32,8 +34,10 @@ class HostVouchingTest extends SignedInSite {
     @Test
     void aHostVouchesOnlyForTheNameThatItWasAskedAbout() {
         agents.answers.put("lab-1", accepted("Vera"));
+        broker.apply(new AdoptDomain(new SiteDomain("corp.example", "")));
 
         assertThat(check("vera@corp.example").getHost()).isEqualTo("hosts/lab-1");
+        assertThat(check("vera@partner.example")).isEqualTo(CheckPasswordResponse.getDefaultInstance());
         assertThat(check("mallory")).isEqualTo(CheckPasswordResponse.getDefaultInstance());
     }
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What operators and auditors may do depends on whom it is about. */
 class StaffRolesTest {
-    private final ApiFixture api = new ApiFixture().furnish();
+    private final ApiFixture api = new ApiFixture().furnish().inDomain();
 
     @BeforeEach
     void setClock() {
@@ -49,7 +49,7 @@ class StaffRolesTest {
     @ParameterizedTest
     @CsvSource({
         "user:vera, ADMIN",
-        "user:vera@other.example, OPERATOR",
+        "user:corp\\vera, OPERATOR",
         "user:*@corp.example, AUDITOR",
         "group:it@corp.example, REPORTER",
         "group:it, ADMIN"

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** One person is one user, however somebody spells the name. */
 class UserNamesGrpcTest {
 
-    private final ApiFixture api = new ApiFixture().furnish();
+    private final ApiFixture api = new ApiFixture().furnish().inDomain();
 
     @AfterEach
     void close() {
@@ -102,8 +102,7 @@ class UserNamesGrpcTest {
     }
 
     @Test
-    void aClientOfAnotherDomainIsSomebodyElseWhereDomainsAreKept() {
-        update(Site.newBuilder().setUserDomains(UserDomains.USER_DOMAINS_KEEP), "user_domains");
+    void aClientOfAnotherDomainIsSomebodyElse() {
         Identity guest = new Identity(List.of("oidc:vera@partner"), "vera@partner", List.of(), List.of());
         api.actAs(new Caller(guest, Set.of(Role.CLIENT), "10.1.2.3"));
 
@@ -114,7 +113,9 @@ class UserNamesGrpcTest {
     @Test
     void anotherSettingReachesAgentsAndTheAuditAndLosesNoSession() {
         FakeAgent agent = new FakeAgent(api);
-        assertThat(agent.register("h1").getUserNames().getUserDomains()).isEqualTo(UserDomains.USER_DOMAINS_DROP);
+        assertThat(agent.register("h1").getUserNames().getDomainAliasesList())
+                .extracting(DomainAlias::getAlias)
+                .containsExactly("corp", "");
         assign("vera");
         DomainAlias corp = DomainAlias.newBuilder()
                 .setAlias("CORP")

@@ -84,7 +84,7 @@ class SignInTest {
         String token = signIn("Corp\\ANNA", "DOMAIN admins");
 
         assertThat(whoIs(as(token)).getNamesList())
-                .containsExactly("user:anna", "user:corp\\anna", "group:domain admins");
+                .containsExactly("user:anna@corp", "user:corp\\anna", "group:domain admins");
         assertThat(get(portal, token).getRolesList()).containsExactly(Role.ROLE_ADMIN, Role.ROLE_AUDITOR);
         PoolServiceGrpc.newBlockingStub(as(token))
                 .createPool(CreatePoolRequest.newBuilder().setPoolId("annas").build());

@@ -1,10 +1,12 @@
 package io.usher.node.agent.logon;
 
 import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.SiteDomain;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The accounts of a host. Every call may wait for a directory service. */
 public interface Accounts {
@@ -38,16 +40,49 @@ public interface Accounts {
     /** Whether an account has no home folder, and gets none at a logon. */
     boolean lacksHome(Account account) throws IOException;
 
-    /** Returns the account of a user of the site, whose name may have a domain or other letter case. */
+    /** Returns the domain to which the host has been joined. */
+    default Optional<SiteDomain> domain() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the account of a user of the site, whose name may have a domain or other letter case. A directory service
+     * may answer with an account of another domain, which is not that user's.
+     */
     default Optional<Account> of(String user, NameForm names) throws IOException {
-        for (String name : new LinkedHashSet<>(List.of(user, NameForm.lowerCase(user), names.user(user)))) {
-            Optional<Account> found = named(name);
+        for (String name : spellings(user, names)) {
+            Optional<Account> found = named(name).filter(account -> isOf(account, user, names));
             if (found.isPresent()) {
                 return found;
             }
         }
         List<String> same = localNamesOf(user, names);
         return same.size() == 1 ? named(same.get(0)) : Optional.empty();
+    }
+
+    /** Whether no other account of the host counts as the same user, as Vera would for vera. */
+    default boolean isOnlyAccount(Account account, String user, NameForm names) throws IOException {
+        Set<String> others = spellings(user, names);
+        others.addAll(localNamesOf(user, names));
+        others.remove(account.name());
+        for (String name : others) {
+            if (named(name)
+                    .filter(other -> isOf(other, user, names) && !other.equals(account))
+                    .isPresent()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Set<String> spellings(String user, NameForm names) {
+        Set<String> all = new LinkedHashSet<>(List.of(user, NameForm.lowerCase(user), names.user(user)));
+        names.spellingsOfUser(user).forEach(all::add);
+        return all;
+    }
+
+    private static boolean isOf(Account account, String user, NameForm names) {
+        return names.user(NameForm.lowerCase(account.name())).equals(names.user(NameForm.lowerCase(user)));
     }
 
     /** Returns the local accounts that the site treats as this user. */

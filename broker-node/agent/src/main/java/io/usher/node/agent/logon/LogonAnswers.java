@@ -4,6 +4,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.protobuf.ByteString;
 import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.SiteDomain;
 import io.usher.core.model.security.UserName;
 import io.usher.node.agent.logon.Accounts.Account;
 import io.usher.node.nla.HostHandshake;
@@ -148,6 +149,11 @@ public final class LogonAnswers {
             return Optional.empty();
         }
         return Optional.of(new Pam(service));
+    }
+
+    /** Returns the domain to which the host has been joined. */
+    public Optional<SiteDomain> domain() {
+        return accounts.flatMap(Accounts::domain);
     }
 
     public boolean checksPasswords() {
@@ -297,8 +303,7 @@ public final class LogonAnswers {
             logon.setPasswordRefused(!isProven.orElse(true));
             boolean replacesPassword = isProven.orElse(false) && (desktopOwner.isPresent() || !reusesPassword);
             if (question.getPrepareLogon().getOneTimePassword() || replacesPassword) {
-                oneTimePassword(account.get(), question.getPrepareLogon().getFence(), names)
-                        .ifPresent(logon::setOneTimePassword);
+                oneTimePassword(account.get(), question, names).ifPresent(logon::setOneTimePassword);
             }
         }
         return Answer.newBuilder().setOutcome(Outcome.OUTCOME_DONE).setLogon(logon);
@@ -331,16 +336,20 @@ public final class LogonAnswers {
     }
 
     /**
-     * Where the site treats two accounts as one user, such as Vera and vera, only a real password says which is meant.
+     * A one-time password is only for the very account that has signed in. Where the site treats two accounts as one
+     * user, such as Vera and vera, only a real password says which is meant.
      */
-    private Optional<String> oneTimePassword(Account account, String launch, NameForm names) throws IOException {
+    private Optional<String> oneTimePassword(Account account, Question question, NameForm names) throws IOException {
         Accounts known = accounts.orElseThrow();
         if (oneTimePasswords.isEmpty()
                 || !known.isPersonal(account)
-                || known.localNamesOf(account.name(), names).size() > 1) {
+                || !known.of(question.getUser(), names).equals(Optional.of(account))
+                || !known.isOnlyAccount(account, question.getUser(), names)) {
             return Optional.empty();
         }
-        Optional<String> password = oneTimePasswords.get().create(account.name(), launch);
+        Optional<String> password = oneTimePasswords
+                .get()
+                .create(account.name(), question.getPrepareLogon().getFence());
         if (password.isPresent()) {
             LOG.info("created a one-time password for account={}", account.name());
         }

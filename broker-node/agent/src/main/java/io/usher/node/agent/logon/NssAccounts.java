@@ -1,6 +1,7 @@
 package io.usher.node.agent.logon;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.base.Suppliers;
 import com.sun.jna.Function;
 import com.sun.jna.Memory;
 import com.sun.jna.Native;
@@ -10,22 +11,28 @@ import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
 import com.sun.jna.ptr.IntByReference;
 import com.sun.jna.ptr.PointerByReference;
+import io.usher.core.model.security.SiteDomain;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The accounts of this machine as the C library knows them, so including those of sssd and winbind. Thread-safe. */
 final class NssAccounts implements Accounts {
 
+    private static final Logger LOG = LoggerFactory.getLogger(NssAccounts.class);
     private static final Path PASSWD = Path.of("/etc/passwd");
     private static final Path LOGIN_DEFS = Path.of("/etc/login.defs");
     private static final Pattern UID_MIN = Pattern.compile("^\\s*UID_MIN\\s+(\\d{1,10})\\s*$", Pattern.MULTILINE);
@@ -44,6 +51,10 @@ final class NssAccounts implements Accounts {
 
     private final NativeLibrary libc = NativeLibrary.getInstance(Platform.C_LIBRARY_NAME);
 
+    /** A host may join its domain while the agent runs. */
+    private final Supplier<Optional<SiteDomain>> domain =
+            Suppliers.memoizeWithExpiration(NssAccounts::readDomain, Duration.ofSeconds(10));
+
     private interface StructReader<T> {
         T read(Pointer struct);
     }
@@ -51,6 +62,20 @@ final class NssAccounts implements Accounts {
     /** Whether this process runs as root. */
     boolean isRoot() {
         return libc.getFunction("geteuid").invokeInt(new Object[0]) == 0;
+    }
+
+    @Override
+    public Optional<SiteDomain> domain() {
+        return domain.get();
+    }
+
+    private static Optional<SiteDomain> readDomain() {
+        try {
+            return AccountDomain.read(Path.of("/etc"));
+        } catch (IOException e) {
+            LOG.warn("could not find the domain of this host: {}", e.toString());
+            return Optional.empty();
+        }
     }
 
     @Override

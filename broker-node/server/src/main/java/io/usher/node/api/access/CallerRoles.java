@@ -7,7 +7,6 @@ import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleTable;
 import io.usher.node.api.caller.Identity;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -96,7 +95,6 @@ public final class CallerRoles {
 
     /** Whether the configuration makes this identity an administrator, whatever the table says. */
     boolean isAdministrator(Identity identity) {
-        Collection<String> names = table.get().personalNames(identity.names());
-        return administrators.stream().anyMatch(pattern -> names.stream().anyMatch(pattern::matches));
+        return table.get().isAmong(administrators, identity.names());
     }
 }

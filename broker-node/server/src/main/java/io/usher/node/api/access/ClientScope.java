@@ -1,6 +1,5 @@
 package io.usher.node.api.access;
 
-import io.usher.core.model.security.GroupNames;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.UserName;
@@ -85,17 +84,6 @@ public final class ClientScope {
                     throw Denial.of("asking as a member of " + other, forAnybody, caller)
                             .because("a client has only the groups in its certificate, " + own);
                 });
-        // The user's domain is dropped from groups, so a made-up one would turn IT@Home-Office into IT.
-        GroupNames plain = GroupNames.withoutDomains(names);
-        GroupNames asked = plain.withDomainOf(wanted.value());
-        GroupNames proven = plain.withDomainOf(caller.identity().user());
-        if (own.stream()
-                .anyMatch(group -> !asked.form(group).equals(plain.form(group))
-                        && !asked.form(group).equals(proven.form(group)))) {
-            throw Denial.of("asking with the domain of " + wanted, forAnybody, caller)
-                    .because("a client with such groups must give its own name, "
-                            + caller.identity().user());
-        }
     }
 
     private static String form(String group, NameForm names) {

@@ -59,7 +59,7 @@ public record StaffAccounts(List<IdentityPattern> administrators) {
                 .distinct()
                 .toList();
         return !Collections.disjoint(view.roles().rolesOf(names), STAFF)
-                || administrators.stream().anyMatch(pattern -> names.stream().anyMatch(pattern::matches));
+                || view.roles().isAmong(administrators, names);
     }
 
     private static Stream<String> recordedSpellings(SecurityView security, UserName user) {

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One check of a password. Asks one host of each pool, one after another, until a host knows the account: a wrong
- * password must count once only. If none does, it looks the name up on further hosts, whose local accounts may differ.
+ * One check of a password. Looks the name up on one host of each pool, and then on further hosts, whose local accounts
+ * may differ. Only the first host that has the account gets the password, so a wrong one counts once.
  */
 final class HostPasswordCheck {
 

@@ -68,13 +68,15 @@ record LogonPermit(
                 .setSession(request.getSession())
                 .setFence(request.getFence())
                 .setOneTimePassword(request.getOneTimePassword());
-        Question.Builder question = Question.newBuilder().setUser(session.user().value());
         if (signIn.isEmpty()) {
             throw refusal("the request names none");
         }
         if (!names.isSame(signIn.get().user(), session.user())) {
             throw refusal("the sign-in belongs to another user");
         }
+        // The session may have another spelling, under which the host has another account.
+        Question.Builder question =
+                Question.newBuilder().setUser(signIn.get().user().value());
         SignInMethod method = signIn.get().claims().method();
         boolean isTrusted = isTrusted(method);
         if (request.getOneTimePassword() && !isTrusted) {

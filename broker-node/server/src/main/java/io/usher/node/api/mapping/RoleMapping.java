@@ -6,7 +6,6 @@ import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
-import io.usher.core.model.security.UserDomains;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.proto.v1.GrantRoleRequest;
 import io.usher.proto.v1.RevokeRoleRequest;
@@ -21,8 +20,6 @@ public final class RoleMapping {
     /** Kinds of names that a caller can prove, in the order in which messages prefer them. */
     public static final List<String> KINDS =
             List.of("cn", "email", "dns", "uri", "ou", "o", "oidc", "oidc-group", "oidc-sub", "user", "group");
-
-    private static final NameForm FOLDING = new NameForm(false, UserDomains.KEPT);
 
     private static final String REUSABLE = "oidc:";
 
@@ -75,7 +72,7 @@ public final class RoleMapping {
         }
         // Names of sign-ins are in the site's one spelling. A domain stays: without it user:*@corp would be everybody.
         return kind.equals("user") || kind.equals("group")
-                ? new IdentityPattern(kind + ":" + FOLDING.group(text.substring(kind.length() + 1)))
+                ? new IdentityPattern(kind + ":" + NameForm.fold(text.substring(kind.length() + 1)))
                 : pattern;
     }
 

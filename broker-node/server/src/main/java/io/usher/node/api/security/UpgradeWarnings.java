@@ -3,11 +3,15 @@ package io.usher.node.api.security;
 import io.usher.core.decide.upgrade.AccessChange;
 import io.usher.core.decide.upgrade.AccessChanges;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.security.SiteDomain;
+import io.usher.core.model.security.UserDomains;
 import io.usher.core.state.BrokerView;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Names those whose access an upgrade changes, each with the command that deals with it. */
 final class UpgradeWarnings {
@@ -22,11 +26,11 @@ final class UpgradeWarnings {
                 : "";
         return AccessChanges.open(view).stream()
                 .limit(MAX_SHOWN)
-                .map(change -> ConditionType.ACCESS_CHANGED.of(text(change) + dismissal))
+                .map(change -> ConditionType.ACCESS_CHANGED.of(text(change, view) + dismissal))
                 .toList();
     }
 
-    private static String text(AccessChange change) {
+    private static String text(AccessChange change, BrokerView view) {
         String subject = change.subject();
         String role = change.detail().toLowerCase(Locale.ROOT);
         return switch (change.kind()) {
@@ -50,11 +54,35 @@ final class UpgradeWarnings {
             case RULE_OF_GROUP ->
                 "with the upgrade, the group " + subject + " no longer matches rule " + change.detail()
                         + "; if it should, add its full name to the rule with 'usher export' and 'usher apply'";
+            case DOMAIN -> separated(change, AccessChanges.namesAfter(view).domains());
+            case ROLE_OF_USER ->
+                "with the upgrade, the user " + subject + " loses the role " + role
+                        + ", which is granted to a name without that domain; if the user should have it, run"
+                        + " 'usher role grant " + role + " " + quoted("user:" + subject) + "'";
             case AUDITOR ->
                 "with the upgrade, the auditor " + subject + " can no longer read sign-ins and decisions; if that is"
                         + " needed, run 'usher role grant reporter " + quoted(subject)
                         + "', which also opens the access record";
         };
+    }
+
+    private static String separated(AccessChange change, UserDomains domains) {
+        UserDomains present = domains.own().isEmpty() ? new SiteDomain(change.subject(), "").aliases() : domains;
+        Stream<String> added = Stream.of(change.subject())
+                .filter(domain -> !domain.equals(present.own()))
+                .map(domain -> quoted(domain) + "=" + quoted(present.own()));
+        String aliases = Stream.concat(
+                        present.domainAliases().stream()
+                                .map(alias -> quoted(alias.alias()) + "=" + quoted(alias.domain())),
+                        added)
+                .collect(Collectors.joining(","));
+        return "with the upgrade, the users of " + change.subject() + " (" + change.detail()
+                + ") lose the accounts, desktops, second factors and rules of the same names "
+                + (domains.own().isEmpty()
+                        ? "without a domain, unless a host reports that domain"
+                        : "in " + domains.own())
+                + "; if those are the same people, run 'usher site config set site.user-domains=keep site.domain-aliases="
+                + aliases + "'";
     }
 
     /** For a shell. Users can name groups, so a name must not be able to add to the command. */

@@ -1,5 +1,6 @@
 package io.usher.node.replication.codec;
 
+import io.usher.core.command.AdoptDomain;
 import io.usher.core.command.Command;
 import io.usher.core.command.MarkGatewayDown;
 import io.usher.core.command.RegisterGateway;
@@ -19,6 +20,7 @@ import io.usher.core.model.gateway.GatewayState;
 import io.usher.core.model.gateway.SectionStatus;
 import io.usher.core.model.gateway.VirtualIpState;
 import io.usher.core.model.gateway.VirtualIpStatus;
+import io.usher.core.model.security.SiteDomain;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +51,7 @@ final class GatewaySamples {
     static final List<Command> COMMANDS = List.of(
             new RegisterGateway(GATEWAY.id(), withoutVirtualIp(GATEWAY.profile()), true),
             new SetSharedAddress("10.0.0.100", 7, false),
+            new AdoptDomain(new SiteDomain("corp.example", "acme")),
             new MarkGatewayDown(GATEWAY.id()),
             new RemoveGateway(GATEWAY.id()),
             new UpdateBranding(Optional.of(new LogPosition(7, 1)), BRANDING));

@@ -75,6 +75,7 @@ import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
+import io.usher.core.model.security.SiteDomain;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.ClientInfo;
 import io.usher.core.model.session.EndReason;
@@ -137,6 +138,7 @@ final class ModelSamples {
             Optional.of(GatewaySamples.BRANDING),
             Optional.of(new SharedAddress("10.0.0.100", 7, 4_000, true)),
             Optional.of(ConfigSamples.CONFIG),
+            Optional.of(new SiteDomain("corp.example", "acme")),
             at(5, 1));
 
     static final Pool POOL = new Pool(

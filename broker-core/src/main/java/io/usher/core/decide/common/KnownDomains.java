@@ -1,4 +1,4 @@
-package io.usher.core.decide;
+package io.usher.core.decide.common;
 
 import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.pool.DedicationMode;
@@ -17,13 +17,13 @@ import java.util.stream.Stream;
  * two domains are two users. Where a site has both, they stay two: an upgrade must not give one user the desktop of
  * another with the same name.
  */
-final class KnownDomains {
+public final class KnownDomains {
 
     private KnownDomains() {}
 
     /** The initial setting of the site. */
-    static UserDomains settingFor(BrokerView view) {
-        boolean areSeveral = names(view)
+    public static UserDomains settingFor(BrokerView view) {
+        boolean areSeveral = Stream.concat(ofDesktops(view), inRules(view))
                         .filter(name -> name.indexOf('@') >= 0 || name.indexOf('\\') >= 0)
                         .map(name -> UserDomains.shortDomainOf(NameForm.spelling(name)))
                         .filter(domain -> !domain.isEmpty())
@@ -34,18 +34,23 @@ final class KnownDomains {
         return areSeveral ? UserDomains.KEPT : UserDomains.DROPPED;
     }
 
-    private static Stream<String> names(BrokerView view) {
-        return Stream.of(
-                        view.sessions().stream().map(Session::user).map(Object::toString),
-                        view.bindings().all().stream()
-                                .map(HostBinding::owner)
-                                .filter(owner -> owner.ownerMode() == DedicationMode.USER)
-                                .map(owner -> owner.ownerName()),
-                        view.resources().stream()
-                                .flatMap(resource -> inRules(resource.settings().filter())),
-                        view.folders().stream()
-                                .flatMap(folder -> inRules(folder.settings().filter())))
-                .flatMap(names -> names);
+    /** The owners of dedicated hosts and of sessions. */
+    public static Stream<String> ofDesktops(BrokerView view) {
+        return Stream.concat(
+                view.bindings().all().stream()
+                        .map(HostBinding::owner)
+                        .filter(owner -> owner.ownerMode() == DedicationMode.USER)
+                        .map(owner -> owner.ownerName()),
+                view.sessions().stream().map(Session::user).map(Object::toString));
+    }
+
+    /** The users whom access rules name. */
+    public static Stream<String> inRules(BrokerView view) {
+        return Stream.concat(
+                view.resources().stream()
+                        .flatMap(resource -> inRules(resource.settings().filter())),
+                view.folders().stream()
+                        .flatMap(folder -> inRules(folder.settings().filter())));
     }
 
     private static Stream<String> inRules(Filter filter) {
