@@ -32,8 +32,9 @@ async function anApplicationGetsAFolderLimitsAndRules(page, site) {
     await group.click();
   }
   await field(page, "Downloading files").check();
+  const rule = "lan: allow; client-address=10.0.0.0/8; time=..2040-07-31 Europe/Berlin";
   await fill(page,
-    { "Rules": "lan: allow; client-address=10.0.0.0/8", "Concurrent users": "5", "Required labels": "gpu=yes" });
+    { "Rules": rule, "Concurrent users": "5", "Required labels": "gpu=yes" });
   await shows(page, "only in a browser tab");
   await fitsEverywhere(page, "resource-dialog");
   await confirm(page, "Save");
@@ -42,6 +43,8 @@ async function anApplicationGetsAFolderLimitsAndRules(page, site) {
     [resource.folder, resource.blockedTransfers, resource.filterRules[0].ruleId, resource.requiredLabels],
     ["folders/finance", ["TRANSFER_FILES_FROM_HOST"], "lan", [{ key: "gpu", value: "yes" }]]);
   await row(page, "Ledger").getByText("5 licences").waitFor();
+  assert.deepEqual(resource.filterRules[0].criteria[1].objects, ["..2040-07-31 Europe/Berlin"]);
+  await page.getByText("files restricted by ledger in pool office").first().waitFor();
   await row(page, "Ledger").locator("use").waitFor();
   await fitsEverywhere(page, "resources");
 }

@@ -125,6 +125,13 @@ const sentence = explained({
 const names = sentence.flatMap((part) => part.find("bdi")).flatMap((part) => part.find("text"));
 assert.deepEqual(names.map(({ text }) => text), [turning], "a name that turns nothing round but itself");
 
+const denial = explained({
+  user: "anna", resource: "resources/office", chosenHost: "", decisionTime: 0, rule: "RULE_ACCESS_DENIED",
+  filters: [{ owner: "resources/office", ruleId: "no-guests", effect: "FILTER_EFFECT_DENY", unknown: ["KIND_GROUP"] }],
+  limits: [], counts: [], pools: [], labels: [], candidates: [], method: ""
+}).filter((part) => part instanceof Part).flatMap((part) => part.find("text"));
+assert.match(denial.map(({ text }) => text).join(""), /no-guests.*Unknown, which counts against the user: the user's groups/);
+
 // Large icons make the pages of resources short.
 const published = await import("./resources.js");
 const listed = await published.read({}, {});

@@ -194,7 +194,7 @@ class SecurityIT {
                             .attempt("assign --user alice ledger")
                             .output())
                     .contains("BROWSER_REQUIRED");
-            assertThat(site.usher("cluster status")).contains("the resources of pool office block different transfers");
+            assertThat(site.usher("resource get desktop")).contains("(set by ledger in pool office)");
         } finally {
             site.usher("resource delete ledger --yes");
         }

@@ -17,7 +17,8 @@ final class LogonErrors {
                 "BROWSER_REQUIRED",
                 row(
                         Code.FAILED_PRECONDITION,
-                        "resource {resource} blocks clipboard or file transfers; open it in a browser, at the portal"),
+                        "clipboard or file transfers are blocked in resource {resource} or its pool; open it in a"
+                                + " browser, at the portal"),
                 "AGENT_UNAVAILABLE",
                 new Row(
                         Code.UNAVAILABLE,

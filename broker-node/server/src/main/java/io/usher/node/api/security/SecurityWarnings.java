@@ -1,19 +1,12 @@
 package io.usher.node.api.security;
 
 import io.usher.core.model.factor.SecondFactorPolicy;
-import io.usher.core.model.pool.PoolId;
-import io.usher.core.model.resource.Resource;
-import io.usher.core.model.resource.Transfer;
 import io.usher.core.model.security.Role;
 import io.usher.core.state.BrokerView;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Finds settings that leave the site less protected than a new one, and machines that are locked out. */
 public final class SecurityWarnings {
@@ -42,26 +35,6 @@ public final class SecurityWarnings {
                     + " ones, and then 'usher role revoke portal ou:gateways'");
         }
 
-        poolsWithMixedTransfers(view)
-                .forEach(pool -> warnings.add("the resources of pool " + pool + " block different"
-                        + " transfers, so users can bypass a block through another resource; give them the same"
-                        + " --block-transfer, or pools of their own"));
-
         return warnings;
-    }
-
-    /** Whatever runs on a pool's hosts can reach what the user has stored there. */
-    private static Set<PoolId> poolsWithMixedTransfers(BrokerView view) {
-        Map<PoolId, List<Transfer>> first = new HashMap<>();
-        Set<PoolId> mixed = new TreeSet<>();
-        for (Resource resource : view.resources()) {
-            List<Transfer> blocked = resource.settings().blockedTransfers();
-            for (PoolId pool : resource.settings().pools()) {
-                if (!first.computeIfAbsent(pool, id -> blocked).equals(blocked)) {
-                    mixed.add(pool);
-                }
-            }
-        }
-        return mixed;
     }
 }

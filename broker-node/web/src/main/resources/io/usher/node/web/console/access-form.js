@@ -25,7 +25,8 @@ const EFFECT = choice("FILTER_EFFECT_", { ALLOW: "Allow", DENY: "Deny" });
 const RULES = {
   control: {
     kind: "lines", isOptional: true,
-    hint: `One per line; the first that matches decides. Example: “${EXAMPLE}”. Criteria: ${CRITERIA.join(", ")}.`
+    hint: `One per line; the first that matches decides. Example: “${EXAMPLE}”. Criteria: ${CRITERIA.join(", ")}. `
+      + "Times: “mon-fri 08:00-18:00 Europe/Berlin” or “..2027-07-31 Europe/Berlin”."
   },
   show: (rules) => rules.map(ruleText).join("\n"),
   parse: (text) => linesOf(text).map(ruleOf),

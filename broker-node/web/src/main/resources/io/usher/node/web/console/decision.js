@@ -1,6 +1,7 @@
 // Explains one decision in words, with every host that was considered.
 import { thing } from "./audit-words.js";
 import { bar, bdi, element, state, table } from "./dom.js";
+import { unknownFacts } from "./unknown-facts.js";
 import { userLink } from "./user-link.js";
 import { clock, count, id, isolated, many, percent, word } from "./words.js";
 
@@ -27,8 +28,9 @@ function findings(decision) {
   const looked = sum(decision.counts);
   return [
     ...refusal(decision),
-    ...decision.filters.map(({ owner, ruleId, effect }) =>
-      `${ruleId ? `Rule ${ruleId}` : "The default rule"} of ${thing(owner)} ${word("FilterEffect", effect)}.`),
+    ...decision.filters.map(({ owner, ruleId, effect, unknown }) =>
+      `${ruleId ? `Rule ${ruleId}` : "The default rule"} of ${thing(owner)} ${word("FilterEffect", effect)}.`
+      + unknownFacts(unknown)),
     ...decision.limits.map(({ kind, found, limit }) =>
       `Limit reached: ${word("LimitFinding.Kind", kind)}, ${count(found)} of ${count(limit)}.`),
     looked > 0 && `Considered ${many(looked, "host")}: ${counted(decision.counts)}.`,

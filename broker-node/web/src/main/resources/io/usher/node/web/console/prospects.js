@@ -4,6 +4,7 @@ import { ask } from "./api.js";
 import { thing } from "./audit-words.js";
 import { explained } from "./decision.js";
 import { bdi, card, element, remark, state, table } from "./dom.js";
+import { unknownFacts } from "./unknown-facts.js";
 import { groupHint, readWantedGroups } from "./wanted-groups.js";
 import { id, word } from "./words.js";
 
@@ -46,7 +47,7 @@ export function prospectCards({ listed, forecast, groups, wanted }, user) {
     remark(groups.length > 0
       ? ["Based on the groups in the last denied request: ", bdi(groups.join(", ")), "."]
       : known.length > 0 ? ["Based on the groups of the last sign-in: ", bdi(known.join(", ")), "."]
-      : "The user's groups are unknown, so group rules may allow more than is shown here."),
+      : "The user's groups are unknown, so every rule that denies a group refuses them. A sign-in may allow more."),
     element("div", { role: "status" }, forecast && element("div", { class: "trial" },
       element("h3", null, "Simulated logon (nothing was changed)"), explained(forecast.decision, true))),
     table("Access to resources", columns, listed.resources, ({ resource }) => resource),
@@ -55,15 +56,15 @@ export function prospectCards({ listed, forecast, groups, wanted }, user) {
 
 function access({ visibility, state: condition, stateOwner, maintenanceMessage, filters }, hasGroups, wanted) {
   if (visibility === "VISIBILITY_ACCESS_DENIED") {
-    const { ruleId } = filters.at(-1);
+    const { ruleId, unknown } = filters.at(-1);
     const owner = thing(filters.at(-1).owner);
     const hint = groupHint(wanted, filters.at(-1).owner);
-    if (!hasGroups) {
+    if (!hasGroups && unknown.includes("KIND_GROUP")) {
       return state("warning", ruleId
         ? `rule ${ruleId} of ${owner} denies it, unless groups change that`
         : [`no rule of ${owner} allows it, unless by a group`, hint]);
     }
-    return state("bad", ruleId ? `denied by rule ${ruleId} of ${owner}`
+    return state("bad", ruleId ? `denied by rule ${ruleId} of ${owner}${unknown.length > 0 ? "." : ""}${unknownFacts(unknown)}`
       : [`denied: no rule of ${owner} allows it`, hint]);
   }
   if (condition === "STATE_ENABLED") {

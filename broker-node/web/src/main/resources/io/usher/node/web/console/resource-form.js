@@ -182,6 +182,7 @@ function consequences(before, after) {
   return [
     ...idleRules(after),
     before.blockedTransfers.length === 0 && after.blockedTransfers.length > 0
-      && "It will open only in a browser tab, because the portal enforces the blocks."
+      && "It will open only in a browser tab, because the portal enforces the blocks. They also hold for the other "
+      + "resources of its pools."
   ];
 }

@@ -11,8 +11,9 @@ import { count, id, many, plain, word } from "./words.js";
 
 /**
  * @typedef {import("./resource-form.js").Resource & import("./missing-programs.js").Resource
- *   & { concurrentUserLimit: number }} Resource
+ *   & { concurrentUserLimit: number, inheritedBlocks: InheritedBlock[] }} Resource
  */
+/** @typedef {{ transfer: string, pool: string, source: string }} InheritedBlock */
 /** @typedef {import("./folder-form.js").Folder & { state: string }} Folder */
 /** @typedef {{ resources: Resource[], folders: Folder[], hasMore: boolean }} Listing */
 
@@ -89,10 +90,19 @@ function audience(row, folder) {
 }
 
 /** @param {Resource} resource */
-function restrictions({ concurrentUserLimit, blockedTransfers }) {
-  const blocked = [...new Set(blockedTransfers.map((one) => plain(one, "TRANSFER_").split("-")[0]))];
+function restrictions({ concurrentUserLimit, blockedTransfers, inheritedBlocks }) {
+  const causeOf = (/** @type {InheritedBlock} */ { pool, source }) => `by ${id(source)} in pool ${id(pool)}`;
   return [
     concurrentUserLimit > 0 && element("small", null, many(concurrentUserLimit, "licence")),
-    blocked.length > 0 && element("small", null, `${blocked.join(" and ")} restricted`)
+    blockedTransfers.length > 0 && element("small", null, restricted(blockedTransfers)),
+    [...new Set(inheritedBlocks.map(causeOf))].map((cause) => {
+      const transfers = inheritedBlocks.filter((block) => causeOf(block) === cause).map(({ transfer }) => transfer);
+      return element("small", null, `${restricted(transfers)} ${cause}`);
+    })
   ];
+}
+
+/** @param {string[]} transfers */
+function restricted(transfers) {
+  return `${[...new Set(transfers.map((one) => plain(one, "TRANSFER_").split("-")[0]))].join(" and ")} restricted`;
 }
