@@ -157,7 +157,7 @@ class TemplateStories {
                         nest.typeIn(first, IDENTITY).lines().toList());
         assertThat(nest.typeIn(second, "cat /etc/seen-by-hook; ls /etc/usher"))
                 .contains("lab-002.school.example")
-                .doesNotContain("seed", "sealed");
+                .doesNotContain("seed", "sealed", "first-boot.d");
         assertThat(nest.typeIn(
                         second, "echo %s | runuser -u nobody -- su - %s -c ls".formatted(user.password(), user.name())))
                 .as("the directory's password and the shared home")

@@ -7,6 +7,7 @@ import io.usher.node.command.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -20,6 +21,10 @@ class SealTest {
             "var/lib/usher-agent/client.key",
             "var/lib/usher-agent.old/client.key",
             "root/.config/usher/main/key",
+            "home/admin/.config/usher/main/client.key",
+            "home/CORP/maria/.config/usher/main/client.key",
+            "srv/build/.config/usher/main/client.key",
+            "etc/xrdp/key.pem",
             "var/lib/dbus/machine-id",
             "etc/ssh/ssh_host_ed25519_key",
             "etc/ssl/private/ssl-cert-snakeoil.key",
@@ -44,6 +49,7 @@ class SealTest {
         machine.file("etc/pam.d/xrdp-sesman", "#%PAM-1.0\n@include common-auth\n");
         machine.file("etc/machine-id", "0123456789abcdef0123456789abcdef\n");
         machine.file("etc/ssh/sshd_config", "Port 22\n");
+        machine.file("etc/passwd", "build:x:900:900::/srv/build:/bin/sh\n");
         for (String secret : SECRETS) {
             machine.file(secret, "secret");
         }
@@ -84,5 +90,44 @@ class SealTest {
 
         assertThat(SECRETS).allMatch(secret -> Files.exists(root.resolve(secret)));
         assertThat(machine.changes()).isEmpty();
+    }
+
+    @Test
+    void itDeletesTheKeyThatXrdpIsConfiguredWithThroughLinks() throws IOException {
+        machine.file("etc/xrdp/xrdp.ini", "[Globals]\nport=3389\nkey_file=/etc/xrdp/own.key\n");
+        Path key = machine.file("etc/pki/own.key", "secret");
+        Path link = Files.createSymbolicLink(root.resolve("etc/xrdp/own.key"), Path.of("../pki/own.key"));
+
+        assertThat(usher("host seal --yes").code()).isEqualTo(ExitCode.DONE);
+
+        assertThat(key).doesNotExist();
+        assertThat(link).isSymbolicLink();
+    }
+
+    @Test
+    void itDeletesNothingOnAFileServerOrBehindAUsersLink() throws IOException {
+        machine.file("proc/self/mountinfo", "40 1 0:50 / /home/CORP rw - nfs4 files:/homes rw\n");
+        Path settings = machine.file("etc/usher/kept", "");
+        Path document = machine.file("home/admin/.config/usher-notes", "");
+        Files.createDirectories(root.resolve("home/bob"));
+        Files.createSymbolicLink(root.resolve("home/bob/.config"), Path.of("../../etc"));
+
+        assertThat(usher("host seal --yes").code()).isEqualTo(ExitCode.DONE);
+
+        assertThat(root.resolve("home/CORP/maria/.config/usher/main/client.key"))
+                .exists();
+        assertThat(settings).exists();
+        assertThat(document).exists();
+    }
+
+    @Test
+    void onlyRootCanReadTheHooks() throws IOException {
+        Path hook = machine.file("etc/usher/first-boot.d/domain", "password");
+
+        assertThat(usher("host seal --yes").code()).isEqualTo(ExitCode.DONE);
+
+        assertThat(Files.getPosixFilePermissions(hook.getParent()))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        assertThat(hook).hasContent("password");
     }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What is mounted at one moment. It never touches a file server, so a dead one cannot block it. */
-final class MountTable {
+public final class MountTable {
     private static final Set<String> NETWORK_TYPES = Set.of(
             "nfs",
             "nfs4",
@@ -59,7 +59,7 @@ final class MountTable {
     private final List<Mount> mounts = new ArrayList<>();
 
     /** @param root of the machine's files */
-    MountTable(Path root) throws IOException {
+    public MountTable(Path root) throws IOException {
         this.root = root;
         for (String line : lines(root.resolve("proc/self/mountinfo"))) {
             List<String> fields = List.of(line.split(" ", -1));
@@ -81,13 +81,20 @@ final class MountTable {
                 .reduce((one, later) -> later.point().length() >= one.point().length() ? later : one);
     }
 
+    /** Whether a folder is on a file server, or will be once the automounter has mounted it. */
+    public boolean isRemote(String folder) {
+        return of(folder)
+                .filter(mount -> mount.isNetwork() || mount.isAutomounter())
+                .isPresent();
+    }
+
     boolean isMounted(String point) {
         String resolved = resolved(point);
         return mounts.stream().anyMatch(mount -> mount.point().equals(resolved));
     }
 
     /** Follows symbolic links, as far as they are on this machine. */
-    String resolved(String folder) {
+    public String resolved(String folder) {
         Path path = Path.of(folder).normalize();
         for (int links = 0; links < MAX_LINKS; links++) {
             Optional<Path> next = followFirstLink(path);

@@ -10,6 +10,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Deletes what no two machines may share, and what would put a secret into an image. */
 record ErasedIdentity(Path root, SystemPrograms programs) implements SetupStep {
@@ -38,15 +39,13 @@ record ErasedIdentity(Path root, SystemPrograms programs) implements SetupStep {
 
     @Override
     public String what() {
-        return "empty " + root.resolve(MACHINE_ID) + ", and delete this machine's keys, leases and cached accounts";
+        return "empty " + root.resolve(MACHINE_ID)
+                + ", and delete this machine's keys, logins, leases and cached accounts";
     }
 
     @Override
     public List<String> details() {
-        return FILES.stream()
-                .flatMap(glob -> find(glob).stream())
-                .map(Path::toString)
-                .toList();
+        return find().stream().map(Path::toString).toList();
     }
 
     @Override
@@ -65,14 +64,25 @@ record ErasedIdentity(Path root, SystemPrograms programs) implements SetupStep {
         try {
             // Empty and not missing, or systemd would ask for a locale and a password at the first boot.
             Files.writeString(path, "");
-            for (String glob : FILES) {
-                for (Path found : find(glob)) {
-                    path = found;
-                    MoreFiles.deleteRecursively(found);
-                }
+            for (Path found : find()) {
+                path = found;
+                MoreFiles.deleteRecursively(found);
             }
         } catch (IOException e) {
             throw WrittenConfiguration.failed(path, e);
+        }
+    }
+
+    private List<Path> find() {
+        try {
+            return Stream.concat(
+                            new ScatteredKeys(root).find().stream(),
+                            FILES.stream().flatMap(glob -> find(glob).stream()))
+                    .map(Path::toAbsolutePath)
+                    .distinct()
+                    .toList();
+        } catch (IOException e) {
+            throw WrittenConfiguration.failed(root, e);
         }
     }
 

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -53,6 +54,7 @@ public final class HostSealCommand extends SetupCommand {
             steps.add(new SetAside(folders.configuration(Service.AGENT)));
         }
         steps.add(new ErasedIdentity(folders.root(), programs()));
+        steps.add(new PrivateHooks(folders.etc("usher").resolve("first-boot.d")));
         steps.add(new Sealed(folders.etc("usher").resolve("sealed"), firstBoot));
         return new SetupPlan(steps);
     }
@@ -96,6 +98,32 @@ public final class HostSealCommand extends SetupCommand {
         programs().run("systemctl", "poweroff", "--no-block");
     }
 
+    /** A hook may hold the password that joins a domain, and users get desktops on every clone. */
+    private record PrivateHooks(Path directory) implements SetupStep {
+
+        @Override
+        public String what() {
+            return "let only root read " + directory;
+        }
+
+        @Override
+        public boolean isDone() {
+            return false;
+        }
+
+        @Override
+        public void run() {
+            try {
+                Files.createDirectories(directory);
+                // The owner of /etc is root.
+                Files.setOwner(directory, Files.getOwner(directory.resolveSibling("..")));
+                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+            } catch (IOException e) {
+                throw WrittenConfiguration.failed(directory, e);
+            }
+        }
+    }
+
     /** Last, so that only a machine without an identity counts as a template. */
     private record Sealed(Path marker, SystemdUnit firstBoot) implements SetupStep {
         @Override
@@ -112,7 +140,6 @@ public final class HostSealCommand extends SetupCommand {
         public void run() {
             firstBoot.enable();
             try {
-                Files.createDirectories(marker.resolveSibling("first-boot.d"));
                 Files.writeString(marker, "");
             } catch (IOException e) {
                 throw WrittenConfiguration.failed(marker, e);
