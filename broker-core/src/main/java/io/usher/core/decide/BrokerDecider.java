@@ -11,6 +11,7 @@ import io.usher.core.command.StandIn;
 import io.usher.core.command.UpdateBroker;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
+import io.usher.core.decide.enrollment.RemovedMachines;
 import io.usher.core.event.BrokerChange;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.BrokerChanged;
@@ -102,7 +103,8 @@ final class BrokerDecider {
         if (known.get().lead().isPresent()) {
             return Ruling.refuse(RefusalReason.BROKER_IS_PRIMARY, "broker", command.id());
         }
-        return changed(known.get().removedAt(context.now(), context.position()), BrokerChange.REMOVED);
+        Ruling removal = changed(known.get().removedAt(context.now(), context.position()), BrokerChange.REMOVED);
+        return new RemovedMachines(view, context.now()).ofBroker(command.id(), removal);
     }
 
     private Ruling update(UpdateBroker command) {

@@ -134,16 +134,16 @@ final class HostDecider {
     /** Only a lost host: one that is up would register again at once, and its sessions would count as unknown. */
     private Ruling remove(RemoveHost command) {
         Optional<Host> host = view.host(command.id());
+        EnrolledPool enrolled = new EnrolledPool(view, context.now(), command.id());
         if (host.isEmpty()) {
-            return notFound(command.id());
+            return enrolled.removingUnregistered().orElseGet(() -> notFound(command.id()));
         }
         if (host.get().isUp()) {
             return Ruling.refuse(RefusalReason.HOST_IS_UP, "host", command.id());
         }
         return CloneRules.refuseRemoval(host.get())
                 .or(() -> power().refuseToRelease(host.get()))
-                .orElseGet(() -> new EnrolledPool(view, context.now(), command.id())
-                        .removing(host.get(), removal(command.id())));
+                .orElseGet(() -> enrolled.removing(host.get(), removal(command.id())));
     }
 
     /** Pools count their hosts and sessions, so the host is removed from one and added to the other. */

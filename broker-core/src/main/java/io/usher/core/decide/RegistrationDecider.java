@@ -48,7 +48,9 @@ final class RegistrationDecider {
         }
         Optional<Host> found = view.host(command.id());
         if (found.isEmpty()) {
-            return create(command);
+            return new EnrolledPool(view, context.now(), command.id())
+                    .refuseIfRemoved()
+                    .orElseGet(() -> create(command));
         }
         Host host = found.get();
         if (!host.pool().equals(command.pool())) {

@@ -1,6 +1,5 @@
 package io.usher.core.decide;
 
-import io.usher.core.command.Answer;
 import io.usher.core.command.Answer.RoleAnswer;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.GrantRole;
@@ -8,13 +7,11 @@ import io.usher.core.command.RefusalReason;
 import io.usher.core.command.RevokeCertificates;
 import io.usher.core.command.RevokeRole;
 import io.usher.core.decide.common.CommandTable;
-import io.usher.core.decide.common.HostSignIns;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.decide.enrollment.Revocation;
 import io.usher.core.event.Event.RoleGranted;
 import io.usher.core.event.Event.RoleRevoked;
 import io.usher.core.model.security.IdentityPattern;
-import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.RoleTable;
@@ -53,16 +50,7 @@ final class RoleDecider {
     }
 
     private Ruling revoke(RevokeCertificates command) {
-        RevokedHolder holder = Revocation.of(view, context.now(), command);
-        return view.roles().revoking(holder).revoked().size() > Limits.REVOKED_HOLDERS
-                ? Ruling.refuse(
-                        RefusalReason.TOO_MANY,
-                        "kind",
-                        "holders of revoked certificates",
-                        "bound",
-                        Limits.REVOKED_HOLDERS)
-                : Revocation.adding(
-                        view, holder, new Ruling(new Answer.Done(), HostSignIns.endByRevocation(view, holder)));
+        return Revocation.decide(view, context.now(), command);
     }
 
     /** Without an administrator the table could be repaired only with access to a broker's files. */

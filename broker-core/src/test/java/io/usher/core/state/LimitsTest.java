@@ -346,6 +346,34 @@ class LimitsTest {
         return changed.build();
     }
 
+    @Test
+    void removalsAndLogoutsLeaveRoomForTheRevocationsOfAdministrators() {
+        stage.tell("FoundSite id=bremen");
+        String key = " presentedKeySha256=%1$s presentedIssued=0s keySha256=%1$s".formatted("1".repeat(64));
+        for (int n = 0; n <= Limits.REVOKED_HOLDERS / 4; n++) {
+            stage.tell("RenewCertificate purpose=HOST name=r" + n + key);
+            stage.tell("RegisterHost id=r" + n + " pool=desks agentInstance=first endpoint=r:3389");
+            String incarnation = stage.image().applied().toString();
+            stage.tell("MarkHostLost host=r" + n + " incarnation=" + incarnation + " silence=60s");
+            assertFits(stage.tell("RemoveHost id=r" + n));
+            assertThat(stage.tell("RegisterHost id=r" + n + " pool=desks agentInstance=next endpoint=r:3389")
+                            .reply())
+                    .isEqualTo(Refusal.of(RefusalReason.CERTIFICATE_REVOKED, "kind", "host", "name", "r" + n));
+        }
+        assertThat(stage.image().security().revoked()).hasSize(Limits.REVOKED_HOLDERS / 4);
+
+        String kind = "holders of revoked certificates";
+        for (int n = 0; n < Limits.REVOKED_HOLDERS / 4; n++) {
+            assertFits(stage.tell("RevokeCertificates name=cn:alice unit=key:" + n));
+        }
+        assertTooMany(stage.tell("RevokeCertificates name=cn:alice unit=key:more"), kind, Limits.REVOKED_HOLDERS / 2);
+        for (int n = 0; n < Limits.REVOKED_HOLDERS / 2; n++) {
+            assertFits(stage.tell("RevokeCertificates name=cn:g" + n + " unit=ou:gateways"));
+        }
+        stage.tell("RegisterGateway id=last version=1 stopping=true");
+        assertTooMany(stage.tell("RemoveGateway id=last"), kind, Limits.REVOKED_HOLDERS);
+    }
+
     private static void assertFits(Outcome outcome) {
         assertThat(outcome.reply()).isInstanceOf(Answer.class);
     }

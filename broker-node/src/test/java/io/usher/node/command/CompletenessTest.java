@@ -215,10 +215,13 @@ class CompletenessTest {
             "login",
             "logout");
 
-    /** Called by machines that join and renew their certificates, and by portals, over connections of their own. */
+    /**
+     * Called by machines that join and renew their certificates, by portals, and by logout, over their own connections.
+     */
     private static final Set<String> OF_MACHINES = Set.of(
             "Enroll",
             "RenewCertificate",
+            "RevokeLogin",
             "FollowRotation",
             "ListAgentlessHosts",
             "GetPortalIdentity",

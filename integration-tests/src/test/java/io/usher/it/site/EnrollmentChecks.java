@@ -46,12 +46,18 @@ record EnrollmentChecks(SetUpSite site) {
                 .until(() -> site.usher("host list --state lost -o name").contains("e2"));
         Path configuration = host.root().resolve("etc/usher/agent.yaml");
 
-        site.usher("host remove e2 --yes");
         Files.writeString(configuration, Files.readString(configuration).replace("pool: lab", "pool: office"));
         host.start("agent");
         await().atMost(Duration.ofMinutes(1)).until(() -> host.log("agent").contains("belongs to pool lab"));
         host.kill();
         site.usher("host move e2 --pool office --yes");
+
+        site.usher("host remove e2 --yes");
+        host.start("agent");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> host.log("agent").contains("run 'usher host join' with a new token"));
+        host.kill();
+        assertThat(site.usher("host list -o name")).doesNotContain("e2");
 
         // It comes back with a new key, although it has left once before.
         Path formerKeys = Files.createDirectories(host.root().resolve("var/lib/usher-agent.old"));

@@ -1,5 +1,6 @@
 package io.usher.core.decide.enrollment;
 
+import io.usher.core.command.RefusalReason;
 import io.usher.core.decide.common.Ruling;
 import io.usher.core.event.EnrollmentChange;
 import io.usher.core.event.Event;
@@ -14,12 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The pool of a host's enrollment. It outlasts the host, because an agent may remove its host and register anew. */
+/** The pool of a host's enrollment. It outlasts the host: an agent with another CA's certificate can register anew. */
 public final class EnrolledPool {
 
+    private final HostId id;
     private final HolderName name;
 
     public EnrolledPool(BrokerView view, LogTime now, HostId host) {
+        id = host;
         name = new HolderName(view, now, JoinPurpose.HOST, host.value());
     }
 
@@ -32,9 +35,28 @@ public final class EnrolledPool {
     public Ruling removing(Host host, List<Event> events) {
         boolean needsRecord = name.view().securitySettings().strict()
                 && host.settings().agentlessAddress().isEmpty();
-        return name.ofMachine().isPresent() || needsRecord
-                ? record(enrollment().in(host.pool(), true), EnrollmentChange.HOST_REMOVED, events)
-                : Ruling.done(events.toArray(Event[]::new));
+        if (name.ofMachine().isEmpty() && !needsRecord) {
+            return Ruling.done(events.toArray(Event[]::new));
+        }
+        Ruling removal = record(enrollment().in(host.pool(), true), EnrollmentChange.HOST_REMOVED, events);
+        // A clone's certificate names its machine, and is refused without that.
+        return host.isFromTemplate() ? removal : removals().ofHost(id, removal);
+    }
+
+    /** Decides on the removal of a host that has joined, but is not registered; empty if there is none. */
+    public Optional<Ruling> removingUnregistered() {
+        return pool().filter(pool -> removals().hasJoined(JoinPurpose.HOST, id.value()))
+                .map(pool -> record(enrollment().in(pool, true), EnrollmentChange.HOST_REMOVED, List.of()))
+                .map(removal -> removals().ofHost(id, removal));
+    }
+
+    /** Refuses the registration of a host that was removed, and has not joined again. */
+    public Optional<Ruling> refuseIfRemoved() {
+        return name.needsToken() ? Optional.of(name.refuse(RefusalReason.CERTIFICATE_REVOKED)) : Optional.empty();
+    }
+
+    private RemovedMachines removals() {
+        return new RemovedMachines(name.view(), name.now());
     }
 
     /** Decides on the move of a host, given its events. */

@@ -7,6 +7,7 @@ import io.usher.core.event.Event;
 import io.usher.core.event.Event.EnrollmentChanged;
 import io.usher.core.event.Event.EnrollmentForgotten;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.Enrollment;
@@ -59,6 +60,20 @@ record HolderName(BrokerView view, LogTime now, JoinPurpose purpose, String name
 
     boolean isRevoked(LogTime issued) {
         return revocation().filter(revoked -> revoked.covers(issued)).isPresent();
+    }
+
+    /** Whether a person has logged out with this key. */
+    boolean isLoggedOut(String keySha256, LogTime issued) {
+        return view.roles().isRevoked(List.of("cn:" + name, RevokedHolder.unitOfLogin(keySha256)), issued);
+    }
+
+    /** Whether this is a host with a key from the site's CA that was removed, and has not joined again. */
+    boolean needsToken() {
+        return view.featureLevel().covers(FeatureLevel.REVOKING_REMOVALS)
+                && host().isEmpty()
+                && ofMachine()
+                        .filter(known -> known.removed() && known.keySha256().isPresent())
+                        .isPresent();
     }
 
     /** Whether a certificate of an enrollment may still be accepted. */

@@ -30,7 +30,9 @@ public final class RenewalDecider {
 
     private Ruling renew(RenewCertificate command) {
         HolderName name = new HolderName(view, context.now(), command.purpose(), command.name());
-        if (name.isRevoked(command.presentedIssued())) {
+        if (name.isRevoked(command.presentedIssued())
+                || name.isLoggedOut(command.presentedKeySha256(), command.presentedIssued())
+                || name.needsToken()) {
             return name.refuse(RefusalReason.CERTIFICATE_REVOKED);
         }
         if ((view.securitySettings().strict() && !mayHaveKey(name, command))

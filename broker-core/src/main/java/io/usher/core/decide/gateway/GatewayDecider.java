@@ -7,11 +7,13 @@ import io.usher.core.command.RegisterGateway;
 import io.usher.core.command.RemoveGateway;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.Ruling;
+import io.usher.core.decide.enrollment.RemovedMachines;
 import io.usher.core.event.GatewayChanged;
 import io.usher.core.event.GatewayRemoved;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.gateway.Gateway;
 import io.usher.core.model.gateway.GatewayState;
+import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
 import io.usher.core.state.gateway.GatewayView;
@@ -27,10 +29,12 @@ public final class GatewayDecider {
 
     private final GatewayView gateways;
     private final LogTime now;
+    private final RemovedMachines removals;
 
     GatewayDecider(BrokerView view, CommandContext context) {
         this.gateways = view.gateways();
         this.now = context.now();
+        this.removals = new RemovedMachines(view, now);
     }
 
     private Ruling register(RegisterGateway command) {
@@ -56,10 +60,12 @@ public final class GatewayDecider {
     private Ruling remove(RemoveGateway command) {
         Optional<Gateway> gateway = gateways.find(command.id());
         if (gateway.isEmpty()) {
-            return Ruling.refuse(RefusalReason.GATEWAY_NOT_FOUND, "gateway", command.id());
+            return removals.hasJoined(JoinPurpose.GATEWAY, command.id().value())
+                    ? removals.ofGateway(command.id(), Ruling.done())
+                    : Ruling.refuse(RefusalReason.GATEWAY_NOT_FOUND, "gateway", command.id());
         }
         return gateway.get().isUp()
                 ? Ruling.refuse(RefusalReason.GATEWAY_IS_UP, "gateway", command.id())
-                : Ruling.done(new GatewayRemoved(command.id()));
+                : removals.ofGateway(command.id(), Ruling.done(new GatewayRemoved(command.id())));
     }
 }

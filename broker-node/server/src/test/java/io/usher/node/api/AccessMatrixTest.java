@@ -1,5 +1,6 @@
 package io.usher.node.api;
 
+import static io.usher.node.api.RawMethods.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
@@ -11,7 +12,6 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
@@ -26,10 +26,12 @@ import io.usher.core.model.security.CredentialId;
 import io.usher.core.model.security.CredentialKey;
 import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.ProgramCredential;
+import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.RoleTable;
 import io.usher.node.api.access.Authorization;
+import io.usher.node.api.access.VerifiedCertificate;
 import io.usher.node.api.server.ApiServer;
 import io.usher.node.api.server.ApiServerSettings;
 import io.usher.node.api.server.ApiServerSettings.Tls;
@@ -39,10 +41,10 @@ import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.ProgramCertificate;
 import io.usher.node.pki.Purpose;
+import io.usher.node.pki.SiteAuthority;
 import io.usher.node.testing.SelfSigned;
 import io.usher.proto.v1.AssignmentServiceGrpc;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -83,6 +85,7 @@ class AccessMatrixTest {
     private static Path directory = Path.of("");
 
     private static final Map<String, SelfSigned> HOLDERS = new LinkedHashMap<>();
+    private static final Authority AUTHORITY = Authority.create("test", Instant.now(), Duration.ofDays(1));
     private static final String BROKER = "broker";
     private static final Map<Role, SelfSigned> PROGRAMS = new EnumMap<>(Role.class);
 
@@ -91,16 +94,15 @@ class AccessMatrixTest {
 
     @BeforeAll
     static void makeCertificates() throws IOException {
-        Authority authority = Authority.create("test", Instant.now(), Duration.ofDays(1));
-        PemFiles.write(directory, "authority", authority.credentials());
+        PemFiles.write(directory, "authority", AUTHORITY.credentials());
         for (String holder : ROLES) {
-            HOLDERS.put(holder, issue(authority, holder, Purpose.CLIENT));
+            HOLDERS.put(holder, issue(AUTHORITY, holder, Purpose.CLIENT));
         }
-        HOLDERS.put(WITHOUT_ROLE, issue(authority, WITHOUT_ROLE, Purpose.CLIENT));
-        var _ = issue(authority, BROKER, Purpose.SERVER);
+        HOLDERS.put(WITHOUT_ROLE, issue(AUTHORITY, WITHOUT_ROLE, Purpose.CLIENT));
+        var _ = issue(AUTHORITY, BROKER, Purpose.SERVER);
         for (Role role : EnumSet.complementOf(EnumSet.of(Role.AGENT, Role.PORTAL))) {
             PROGRAMS.put(
-                    role, issue(authority, ProgramCertificate.holder("program-" + PROGRAMS.size()), Purpose.CLIENT));
+                    role, issue(AUTHORITY, ProgramCertificate.holder("program-" + PROGRAMS.size()), Purpose.CLIENT));
         }
     }
 
@@ -200,6 +202,26 @@ class AccessMatrixTest {
         assertThat(asked(channel)).containsEntry(method, Code.OK);
         table = table.without(grant);
         assertThat(asked(channel)).containsEntry(method, Code.PERMISSION_DENIED);
+    }
+
+    @Test
+    void aLoggedOutKeyMayMakeNoCallWhileThePersonsOtherKeyMay(@TempDir Path keys) throws Exception {
+        ApiServer server = start(true);
+        List<ManagedChannel> logins = new ArrayList<>();
+        for (String login : List.of("desk", "laptop")) {
+            Holder holder = new Holder("admin", List.of(SiteAuthority.USERS), List.of());
+            PemFiles.write(keys, login, AUTHORITY.issue(holder, Purpose.CLIENT, Instant.now(), Duration.ofDays(1)));
+            logins.add(channel(
+                    server, certificate(new SelfSigned(keys.resolve(login + ".crt"), keys.resolve(login + ".key")))));
+        }
+        Map<String, Code> before = asked(logins.getFirst());
+
+        String unit = VerifiedCertificate.unitOfLogin(
+                PemFiles.readCertificates(keys.resolve("desk.crt")).getFirst());
+        table = table.revoking(new RevokedHolder("cn:admin", unit, new LogTime(System.currentTimeMillis())));
+
+        assertThat(asked(logins.getFirst()).values()).containsOnly(Code.UNAUTHENTICATED);
+        assertThat(asked(logins.getLast())).isEqualTo(before).containsValue(Code.OK);
     }
 
     @Test
@@ -334,31 +356,6 @@ class AccessMatrixTest {
                     channel, plain(method), CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS), new byte[0]);
             answers.forEachRemaining(answer -> {});
         });
-    }
-
-    private static MethodDescriptor<byte[], byte[]> plain(String method) {
-        return MethodDescriptor.<byte[], byte[]>newBuilder()
-                .setType(MethodType.SERVER_STREAMING)
-                .setFullMethodName(method)
-                .setRequestMarshaller(new Bytes())
-                .setResponseMarshaller(new Bytes())
-                .build();
-    }
-
-    private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
-        @Override
-        public InputStream stream(byte[] value) {
-            return new java.io.ByteArrayInputStream(value);
-        }
-
-        @Override
-        public byte[] parse(InputStream stream) {
-            try {
-                return stream.readAllBytes();
-            } catch (IOException e) {
-                throw new java.io.UncheckedIOException(e);
-            }
-        }
     }
 
     private ChannelCredentials certificate(String holder) throws IOException {

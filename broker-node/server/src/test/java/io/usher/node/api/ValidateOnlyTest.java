@@ -121,6 +121,8 @@ class ValidateOnlyTest {
         changeSessions();
         changeTheRest();
         changeJoiningBrokers();
+        // It needs a person's certificate, so EndedKeysTest tries it.
+        tried.add("RevokeLogin");
 
         assertThat(tried).as("every request with the field is tried here").isEqualTo(withField());
     }

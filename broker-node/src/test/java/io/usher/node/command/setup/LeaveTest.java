@@ -88,12 +88,12 @@ class LeaveTest {
     }
 
     @Test
-    void aGatewayLeavesAndNamesTheCertificateToRevoke() throws IOException {
+    void aGatewayLeavesWithoutItsSiteAndSaysWhatRemains() throws IOException {
         foundSite();
         new OwnGatewayCertificate(machine.folders(), "m1", Instant.now()).run();
         machine.unit("usher-gateway.service");
 
-        assertThat(usher("gateway leave --yes").out()).contains("usher certificate revoke gateway gateway-m1");
+        assertThat(usher("gateway leave --yes").out()).contains("key stays valid", "usher gateway remove gateway-m1");
         assertThat(machine.changes()).containsExactly("disable --now usher-gateway.service");
         assertThat(root.resolve("var/lib/usher-gateway")).doesNotExist();
         assertThat(root.resolve("etc/usher/broker.yaml")).exists();

@@ -288,7 +288,11 @@ public final class HostCommand extends CommandGroup {
     /** Removes a host. */
     @Command(
             name = "remove",
-            description = "Remove a host from the site. Refused while it is up; its sessions end.",
+            description = {
+                "Remove a host from the site. Refused while it is up; its sessions end.",
+                "Its certificate is revoked, so it needs a token to join again. If that is from another CA, revoke it"
+                        + " there."
+            },
             footer = "  usher host remove h1 --yes")
     static final class Remove extends DeleteCommand {
         @Parameters(paramLabel = "HOST", converter = NameConverter.Host.class, description = "The host.")

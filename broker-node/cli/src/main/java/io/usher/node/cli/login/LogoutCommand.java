@@ -17,12 +17,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Removes a login with its key. */
+/** Revokes the key of a login, and removes the login. */
 @Command(
         name = "logout",
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
-        description = "Remove the latest login, or the one for --site, with its certificate and key.",
+        description = {
+            "Have the site revoke the key of the latest login, or of the one for --site, and delete the login.",
+            "Your logins on other machines stay valid. The files are deleted even if the site cannot be reached."
+        },
         footer = "  usher logout")
 public final class LogoutCommand implements Callable<Integer> {
     @Spec
@@ -41,11 +44,15 @@ public final class LogoutCommand implements Callable<Integer> {
                         "you are not signed in"
                                 + site.map(id -> " to site " + id).orElse(""),
                         "sign in with 'usher login'"));
+        Optional<CommandFailedException> notRevoked = LoginRevocation.attempt(login, spec);
         try {
             login.forget();
         } catch (IOException e) {
             throw new CommandFailedException(
                     ExitCode.FAILED, "cannot remove the login", FileFailureText.of(e), "delete " + login.directory());
+        }
+        if (notRevoked.isPresent()) {
+            throw notRevoked.get();
         }
         OutputOptions.defaultPrinter(spec)
                 .summary(

@@ -42,7 +42,7 @@ public final class SignOutCommand extends DestructiveCommand {
 
     @Option(
             names = "--all",
-            description = "Also revoke the user's certificates, whose name must be spelled exactly like USER,"
+            description = "Also revoke the user's certificates and the join tokens for or by the user,"
                     + " disconnect all of the user's RDP clients, and name the credentials that the user may have."
                     + " For administrators.")
     private boolean all;

@@ -46,7 +46,7 @@ public final class BrokerChannels implements ChannelSource {
     }
 
     /** The same, with the id of the site on every call. */
-    BrokerChannels naming(String site) {
+    public BrokerChannels naming(String site) {
         return with(ChannelSettings.site(site));
     }
 

@@ -132,8 +132,8 @@ final class BrokerChanges {
                         + " external CA, the keys of its CA, which can issue an administrator's certificate");
         tell(
                 spec,
-                "note: erase its disk; if it was lost or stolen, run 'usher certificate revoke gateway gateway-" + id
-                        + "' and 'usher ca rotate', or revoke its certificates at the external CA");
+                "note: erase its disk; if it was lost or stolen, run 'usher ca rotate', or revoke its certificates at"
+                        + " the external CA");
     }
 
     private static RemoveBrokerRequest removal(String name, boolean validateOnly) {

@@ -134,6 +134,7 @@ public final class BrokerCommand extends CommandGroup {
             description = {
                 "Remove a broker from the site, running or not. Its id cannot be reused, and its process exits"
                         + " unless it also serves other sites.",
+                "The certificate of the gateway on its machine is revoked.",
                 "Refused if the remaining brokers would have no running majority. A primary transfers leadership first."
             },
             footer = "  usher broker remove b3")

@@ -8,12 +8,12 @@ import io.usher.proto.v1.GatewayServiceGrpc;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Removes a gateway from the list. */
+/** Removes a gateway from the site. */
 @Command(
         name = "remove",
         description = {
-            "Remove a gateway that is down or stopped from the list, so that it causes no more warnings.",
-            "It registers again if it starts. To lock it out, use 'usher certificate revoke gateway'."
+            "Remove a gateway that is down or stopped, and revoke its certificate. It needs a token to join again.",
+            "If the certificate is from another CA, revoke it there."
         },
         footer = "  usher gateway remove gw2 --yes")
 public final class GatewayRemoveCommand extends DeleteCommand {
@@ -29,7 +29,7 @@ public final class GatewayRemoveCommand extends DeleteCommand {
         return new Deletion(
                 GatewayServiceGrpc.getRemoveGatewayMethod(),
                 name,
-                "Remove gateway " + Wording.id(name) + " from the list?",
+                "Remove gateway " + Wording.id(name) + " from the site?",
                 ChangeVerb.REMOVE,
                 "gateway");
     }

@@ -1,11 +1,14 @@
 package io.usher.node.command.leave;
 
+import io.usher.core.decide.enrollment.RemovedMachines;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.command.setup.LocalBroker;
 import io.usher.node.command.setup.MachineFolders.Service;
 import io.usher.node.command.setup.MachineService;
 import io.usher.node.command.setup.PresentConfiguration;
 import io.usher.node.command.setup.SetupStep;
+import io.usher.node.pki.Holder;
+import io.usher.node.pki.TlsDirectory;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +21,8 @@ import picocli.CommandLine.Option;
         name = "leave",
         description = {
             "Remove the broker of this machine from its site, and set its configuration, data and keys aside.",
-            "Run it as root. Refused if the remaining brokers would have no running majority. A gateway on this machine"
-                    + " stays; 'usher gateway leave' removes it."
+            "Run it as root. Refused if the remaining brokers would have no running majority. The site revokes the"
+                    + " certificate of the gateway on this machine."
         },
         footer = {"  usher broker leave --dry-run", "  usher broker leave --yes", "  usher broker leave --force --yes"})
 public final class BrokerLeaveCommand extends LeaveCommand {
@@ -64,6 +67,10 @@ public final class BrokerLeaveCommand extends LeaveCommand {
         out.println();
         out.println("This machine is no longer a broker. To join the same site again, it needs another --id.");
         out.println("The renamed directories hold the site's data and the keys of its CA: erase them when you can.");
+        Holder.nameIn(new TlsDirectory(folders().certificates(Service.GATEWAY)).clientCertificate())
+                .filter(name -> id.map(RemovedMachines::gatewayBeside).equals(Optional.of(name)))
+                .ifPresent(name -> out.println("The removal also revokes the certificate of " + name + ". Run 'usher"
+                        + " gateway leave', or keep it with 'usher gateway join' and a token."));
         if (force) {
             out.println("If 'usher broker list' still shows it, have an administrator run:");
             out.println("  usher broker remove " + id.orElse("BROKER"));

@@ -1,6 +1,6 @@
 package io.usher.node.command.setup;
 
-import com.google.common.base.Ascii;
+import io.usher.core.decide.enrollment.RemovedMachines;
 import io.usher.node.command.setup.MachineFolders.Service;
 import io.usher.node.files.ServiceDirectory;
 import io.usher.node.pki.Holder;
@@ -15,15 +15,13 @@ import java.time.Instant;
 
 /** Issues the certificate of the gateway on a broker's machine, which has the CA and so needs no token. */
 public record OwnGatewayCertificate(MachineFolders folders, String machine, Instant now) implements SetupStep {
-    private static final int LONGEST_MACHINE = 55;
-
     private TlsDirectory directory() {
         return new TlsDirectory(folders.certificates(Service.GATEWAY));
     }
 
     /** Roles are granted by name, and a machine may have the name of its administrator. */
     private String name() {
-        return "gateway-" + Ascii.truncate(machine, LONGEST_MACHINE, "");
+        return RemovedMachines.gatewayBeside(machine);
     }
 
     @Override

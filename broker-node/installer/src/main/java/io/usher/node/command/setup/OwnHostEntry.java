@@ -4,46 +4,25 @@ import io.usher.client.CallFailedException;
 import io.usher.node.agent.config.AgentConfig;
 import io.usher.node.agent.config.AgentConfiguration;
 import io.usher.node.cli.client.BrokerClient;
-import io.usher.node.cli.client.CallSettings;
-import io.usher.node.cli.option.BrokerChannels;
 import io.usher.node.command.setup.MachineFolders.Service;
-import io.usher.node.config.Address;
-import io.usher.node.config.ClientTls;
 import io.usher.node.config.option.Sources;
 import io.usher.node.wire.KnownBrokersFile;
 import io.usher.proto.v1.DeleteHostRequest;
 import io.usher.proto.v1.GetHostRequest;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.HostServiceGrpc;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** This machine as the site knows it, asked with the certificate of its agent. */
 public record OwnHostEntry(MachineFolders folders) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration PAUSE = Duration.ofMillis(100);
-
     private AgentConfig configuration() {
         Sources file = new Sources(Optional.of(folders.configuration(Service.AGENT)), Map.of(), Map.of());
         return new AgentConfiguration().load(file).config();
     }
 
     private static BrokerClient connect(AgentConfig config) {
-        Optional<ClientTls> tls = config.tls();
-        BrokerChannels channels = tls.map(files -> BrokerChannels.secure(
-                        Optional.of(files.authorities()),
-                        Optional.of(files.files().certificate()),
-                        Optional.of(files.files().key())))
-                .orElseGet(BrokerChannels::plain);
-        // The configuration has only the brokers that the site had when the host joined.
-        List<Address> brokers = Stream.concat(
-                        config.brokers().stream(), new KnownBrokersFile(config.brokersFile()).addresses().stream())
-                .distinct()
-                .toList();
-        return new BrokerClient(channels, new CallSettings(brokers, TIMEOUT, Optional.empty(), PAUSE));
+        return MachineClient.connect(config.tls(), config.brokers(), new KnownBrokersFile(config.brokersFile()));
     }
 
     /** Why the host is not up yet; empty once it is. */

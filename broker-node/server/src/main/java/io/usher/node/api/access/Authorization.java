@@ -26,7 +26,6 @@ import io.usher.node.api.error.StatusMapping;
 import io.usher.node.oidc.OidcTokens;
 import io.usher.node.oidc.TokenException;
 import io.usher.node.oidc.TokenHolder;
-import io.usher.node.pki.Authority;
 import io.usher.node.pki.Holder;
 import io.usher.node.wire.SignInToken;
 import io.usher.node.wire.Sockets;
@@ -238,15 +237,16 @@ public final class Authorization implements ServerInterceptor {
         return session != null && (isRevoked.test(session) || credentials.refuses(session));
     }
 
-    /** Whether an administrator revoked all certificates of this holder until a time after this one was issued. */
+    /** Whether the site revoked the certificates of this holder or login until a time after this one was issued. */
     private boolean isRevoked(X509Certificate certificate) {
         RoleTable present = table.get();
         return !present.revoked().isEmpty()
-                && present.isRevoked(
+                && VerifiedCertificate.isRevoked(
+                        certificate,
                         roles.of(certificate, () -> CertificateNames.of(certificate))
                                 .identity()
                                 .names(),
-                        new LogTime(Authority.issuedAt(certificate).toEpochMilli()));
+                        present);
     }
 
     /**

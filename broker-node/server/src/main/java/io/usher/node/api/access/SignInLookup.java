@@ -16,7 +16,6 @@ import io.usher.node.api.call.Calls;
 import io.usher.node.api.caller.Denial;
 import io.usher.node.api.caller.Identity;
 import io.usher.node.oidc.TokenHolder;
-import io.usher.node.pki.Authority;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
 import java.security.cert.X509Certificate;
@@ -124,9 +123,7 @@ public final class SignInLookup {
                 claims.certificates().stream().map(VerifiedCertificate::decode).toList();
         return !chain.isEmpty()
                 && (chain.stream().anyMatch(isOnRevocationList)
-                        || table.isRevoked(
-                                claims.callerNames(),
-                                new LogTime(Authority.issuedAt(chain.get(0)).toEpochMilli())));
+                        || VerifiedCertificate.isRevoked(chain.getFirst(), claims.callerNames(), table));
     }
 
     boolean mayHaveRoles(SignInClaims claims) {

@@ -1,6 +1,12 @@
 package io.usher.node.api.access;
 
+import com.google.common.hash.Hashing;
 import io.grpc.Context;
+import io.usher.core.model.LogTime;
+import io.usher.core.model.security.JoinPurpose;
+import io.usher.core.model.security.RevokedHolder;
+import io.usher.core.model.security.RoleTable;
+import io.usher.node.pki.Authority;
 import java.io.ByteArrayInputStream;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
@@ -41,6 +47,22 @@ public final class VerifiedCertificate {
         } catch (SSLPeerUnverifiedException | CertificateException e) {
             throw new IllegalStateException("cannot encode certificates that the connection has verified", e);
         }
+    }
+
+    /** Returns the unit by which only the login with this certificate's key is revoked. */
+    public static String unitOfLogin(X509Certificate certificate) {
+        return RevokedHolder.unitOfLogin(Hashing.sha256()
+                .hashBytes(certificate.getPublicKey().getEncoded())
+                .toString());
+    }
+
+    /** Whether the site has revoked a certificate with these names: all of its holder, or one login of a person. */
+    static boolean isRevoked(X509Certificate certificate, List<String> names, RoleTable table) {
+        List<String> all = new ArrayList<>(names);
+        if (names.contains(JoinPurpose.USER.unit())) {
+            all.add(unitOfLogin(certificate));
+        }
+        return table.isRevoked(all, new LogTime(Authority.issuedAt(certificate).toEpochMilli()));
     }
 
     /** Reads one of {@link #encodedChain}. The JDK caches the result. */

@@ -124,6 +124,7 @@ public final class AccessTable {
      */
     public static Set<Role> ofPrograms(String method, Set<Role> roles) {
         boolean isForMachines = MACHINES.containsAll(roles)
+                || method.equals(GatewayServiceGrpc.getRemoveGatewayMethod().getFullMethodName())
                 || method.equals(HostServiceGrpc.getListAgentlessHostsMethod().getFullMethodName());
         return isForMachines ? Sets.difference(roles, MACHINES) : roles;
     }
@@ -159,7 +160,7 @@ public final class AccessTable {
         rows(BrokerServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "AddBroker", "RemoveBroker", "UpdateBroker");
         rows(BrokerServiceGrpc.SERVICE_NAME, OPERATORS, "PromoteBroker");
         rows(GatewayServiceGrpc.SERVICE_NAME, READERS, "ListGateways");
-        rows(GatewayServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "RemoveGateway");
+        rows(GatewayServiceGrpc.SERVICE_NAME, roles(Role.ADMIN, Role.GATEWAY, Role.PORTAL), "RemoveGateway");
         rows(GatewayServiceGrpc.SERVICE_NAME, roles(Role.GATEWAY, Role.PORTAL), "RegisterGateway");
         rows(GatewayConfigServiceGrpc.SERVICE_NAME, roles(Role.GATEWAY, Role.PORTAL), "SyncGatewayConfig");
         rows(SharedAddressServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "SetSharedAddress", "RemoveSharedAddress");
@@ -173,7 +174,7 @@ public final class AccessTable {
         rows(EnrollmentServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "RevokeCertificates", "RevokeCredential");
         rows(EnrollmentServiceGrpc.SERVICE_NAME, READERS, "ListJoinTokens", "ListCredentials");
         rows(EnrollmentServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "CreateCredential", "RotateCredential");
-        rows(EnrollmentServiceGrpc.SERVICE_NAME, EVERYBODY, "Enroll", "RenewCertificate");
+        rows(EnrollmentServiceGrpc.SERVICE_NAME, EVERYBODY, "Enroll", "RenewCertificate", "RevokeLogin");
         rows(CertificateAuthorityServiceGrpc.SERVICE_NAME, READERS, "GetAuthorityStatus");
         rows(CertificateAuthorityServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "StartRotation", "SkipRenewals");
         rows(CertificateAuthorityServiceGrpc.SERVICE_NAME, EVERYBODY, "FollowRotation");

@@ -39,6 +39,7 @@ public final class Consequences {
         new SessionEffects(change, found).find();
         new ProtectionEffects(change, found).find();
         new AccessEffects(change, found).find();
+        new KeyEffects(change, found).find();
         return found.list();
     }
 }

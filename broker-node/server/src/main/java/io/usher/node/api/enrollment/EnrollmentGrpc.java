@@ -6,14 +6,19 @@ import io.usher.core.command.Answer.JoinTokenAnswer;
 import io.usher.core.command.CreateJoinToken;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.RevokeCertificates;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.JoinToken;
+import io.usher.core.model.security.Role;
+import io.usher.node.api.access.VerifiedCertificate;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Listing;
 import io.usher.node.api.call.Page;
 import io.usher.node.api.caller.Caller;
+import io.usher.node.api.caller.Denial;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.security.Lockouts;
+import io.usher.node.pki.Authority;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.replication.Freshness;
@@ -38,12 +43,16 @@ import io.usher.proto.v1.RevokeCredentialRequest;
 import io.usher.proto.v1.RevokeCredentialResponse;
 import io.usher.proto.v1.RevokeJoinTokenRequest;
 import io.usher.proto.v1.RevokeJoinTokenResponse;
+import io.usher.proto.v1.RevokeLoginRequest;
+import io.usher.proto.v1.RevokeLoginResponse;
 import io.usher.proto.v1.RotateCredentialRequest;
 import io.usher.proto.v1.RotateCredentialResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Serves the gRPC service for join tokens and for certificates of the site's own CA. */
@@ -147,6 +156,30 @@ public final class EnrollmentGrpc extends EnrollmentServiceGrpc.EnrollmentServic
                                     .addAllWarnings(warnings)
                                     .build()));
         });
+    }
+
+    @Override
+    public void revokeLogin(RevokeLoginRequest request, StreamObserver<RevokeLoginResponse> observer) {
+        calls.answer(request, observer, call -> {
+            authority();
+            return call.submit(revocationOfOwnLogin(), request.getRequestId())
+                    .thenApply(committed -> RevokeLoginResponse.newBuilder()
+                            .setHeader(call.header(committed))
+                            .build());
+        });
+    }
+
+    private static RevokeCertificates revocationOfOwnLogin() {
+        Caller caller = Caller.current();
+        X509Certificate shown = VerifiedCertificate.current()
+                .filter(any -> caller.identity().names().contains(JoinPurpose.USER.unit()))
+                .orElseThrow(() -> Denial.of("revoking anything but one's own login", Set.of(Role.ADMIN), caller)
+                        .because("this call needs a person's certificate; use 'usher certificate revoke' or 'usher"
+                                + " credential revoke'"));
+        return new RevokeCertificates(
+                "cn:" + caller.identity().user(),
+                VerifiedCertificate.unitOfLogin(shown),
+                Optional.of(new LogTime(Authority.issuedAt(shown).toEpochMilli())));
     }
 
     @Override

@@ -2,9 +2,13 @@ package io.usher.node.api.gateway;
 
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.RemoveGateway;
+import io.usher.core.model.gateway.GatewayId;
+import io.usher.core.model.security.JoinPurpose;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
+import io.usher.node.api.caller.AccessTable;
 import io.usher.node.api.caller.Caller;
+import io.usher.node.api.caller.Denial;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.Names;
 import io.usher.proto.v1.GatewayServiceGrpc;
@@ -45,11 +49,22 @@ public final class GatewayGrpc extends GatewayServiceGrpc.GatewayServiceImplBase
         calls.answer(request, observer, call -> {
             FieldChecks checks = new FieldChecks().checkRequestId(request.getRequestId());
             RemoveGateway command = new RemoveGateway(checks.required("name", () -> Names.gateway(request.getName())));
+            requireMayRemove(command.id());
             return call.submit(command, request.getRequestId())
                     .thenApply(committed -> RemoveGatewayResponse.newBuilder()
                             .setHeader(call.header(committed))
                             .build());
         });
+    }
+
+    private static void requireMayRemove(GatewayId id) {
+        Caller caller = Caller.current();
+        boolean isOwn = caller.identity().names().contains(JoinPurpose.GATEWAY.unit())
+                && caller.identity().user().equals(id.value());
+        if (!isOwn && !caller.hasAny(AccessTable.ADMINISTRATORS)) {
+            throw Denial.of("removing gateway " + id, AccessTable.ADMINISTRATORS, caller)
+                    .because("a gateway can remove only itself");
+        }
     }
 
     @Override

@@ -1,8 +1,11 @@
 package io.usher.node.api.membership;
 
 import io.usher.core.command.RemoveBroker;
+import io.usher.core.decide.enrollment.RemovedMachines;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerProfile;
+import io.usher.core.model.gateway.GatewayId;
+import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.RetryDelays;
 import io.usher.node.replication.Freshness;
@@ -88,11 +91,22 @@ public final class BrokerRemoval {
     }
 
     private CompletionStage<RemoveBrokerResponse> answer(GroupMembers members) {
-        return call.read(Freshness.STALE, view -> true)
+        return call.read(Freshness.STALE, this::gatewayWarnings)
                 .thenApply(found -> RemoveBrokerResponse.newBuilder()
                         .setHeader(call.header(found))
                         .addAllWarnings(BrokerAddition.warnings(members))
+                        .addAllWarnings(found.value())
                         .build());
+    }
+
+    private List<String> gatewayWarnings(BrokerView view) {
+        String name = RemovedMachines.gatewayBeside(id.value());
+        boolean isListed = view.gateways().find(new GatewayId(name)).isPresent();
+        return isListed && new RemovedMachines(view, view.now()).revokesGateway(name)
+                ? List.of("removing broker " + id + " revokes the certificate of " + name + ", which then serves"
+                        + " nobody; run 'usher gateway remove " + name + "' once it is down, or keep it with 'usher"
+                        + " gateway join' and a token from 'usher token create gateway'")
+                : List.of();
     }
 
     /** The leadership goes to any broker that can take over; the request then goes to the new primary. */

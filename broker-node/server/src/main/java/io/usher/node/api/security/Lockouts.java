@@ -8,6 +8,7 @@ import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.RevokeCertificates;
 import io.usher.core.command.RevokeRole;
 import io.usher.core.decide.enrollment.Revocation;
+import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.RoleTable;
@@ -71,7 +72,11 @@ public record Lockouts(List<String> consequences) {
             return table.with(new RoleGrant(view.names().identity(grant.identity()), grant.role(), view.applied()));
         }
         if (command instanceof RevokeCertificates revoke) {
-            return table.revoking(Revocation.of(view, view.now(), revoke), Limits.REVOKED_HOLDERS);
+            RoleTable after = table;
+            for (RevokedHolder holder : Revocation.all(view, view.now(), revoke)) {
+                after = after.revoking(holder, Limits.REVOKED_HOLDERS);
+            }
+            return after;
         }
         // The last grant of admin is refused in any case, with a reason of its own.
         if (command instanceof RevokeRole revoke && (revoke.role() != Role.ADMIN || table.count(Role.ADMIN) > 1)) {

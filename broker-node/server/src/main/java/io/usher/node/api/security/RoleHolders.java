@@ -48,7 +48,8 @@ record RoleHolders(BrokerView view, RoleTable table) {
         return gateway.isUp()
                 && (hasPortal || role != Role.PORTAL)
                 && table.rolesOf(names).contains(role)
-                && !isRevoked(JoinPurpose.GATEWAY, gateway.id().value());
+                // One that came up afterwards has a new certificate, which the broker beside it may have issued.
+                && !(isRevoked(JoinPurpose.GATEWAY, gateway.id().value()) && table.isRevoked(names, gateway.since()));
     }
 
     /** Whether the holder was revoked, and has not joined again. */

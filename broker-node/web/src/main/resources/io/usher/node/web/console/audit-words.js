@@ -47,7 +47,8 @@ const SENTENCES = {
   RequestActions: (entry) =>
     `${ACTIONS[value(entry, "action").split(" ")[0]] ?? "requested an action on"} ${things(entry, "hosts/")}`,
   ResetSecondFactors: (entry) => `reset the second factors of ${name(entry, "users/")}`,
-  RevokeCertificates: (entry) => `revoked the certificates of ${identityName(name(entry, "certificates/"))}`,
+  RevokeCertificates: (entry) => value(entry, "revoked").startsWith("key:") ? "logged out of the command line"
+    : `revoked the certificates of ${identityName(name(entry, "certificates/"))}`,
   RevokeCredential: (entry) => `revoked credential ${name(entry, "credentials/")}`,
   RevokeJoinToken: (entry) => `revoked ${token(entry)}`,
   RevokeRole: (entry) => `revoked the role ${value(entry, "role").toLowerCase()} from ${grantee(entry)}`,

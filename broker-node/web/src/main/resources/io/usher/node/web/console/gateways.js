@@ -59,8 +59,8 @@ export function show(gateways, { status }) {
 export function removeGateway({ name }) {
   return {
     title: `Remove gateway ${id(name)}`, verb: "Remove", method: "GatewayService/RemoveGateway", isGrave: true,
-    about: "This ends the warnings about it. Its certificate stays valid, and it is listed again if it starts. "
-      + "To lock it out, use 'usher certificate revoke gateway'.",
+    about: "This revokes its certificate, so it needs a token to join again. "
+      + "If the certificate is from another CA, revoke it there.",
     request: () => ({ name }),
     command: () => ["gateway", "remove", id(name), "--yes"]
   };
