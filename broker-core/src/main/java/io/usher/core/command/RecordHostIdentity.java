@@ -1,12 +1,13 @@
 package io.usher.core.command;
 
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIdentity;
 import io.usher.core.model.host.HostTrust;
 import io.usher.core.model.host.IdentityProof;
 
-/** Records an identity of an agentless host. The first one is trusted; another needs a proof. */
+/** Records an identity of an agentless host. The first is trusted unless its proof is missing; another needs one. */
 public record RecordHostIdentity(HostId id, HostIdentity identity, IdentityProof proof) implements Command {
 
     /** Returns what will be on record for the host. */
@@ -17,6 +18,11 @@ public record RecordHostIdentity(HostId id, HostIdentity identity, IdentityProof
     /** Otherwise a machine that keeps changing its certificate could fill the audit log. */
     @Override
     public boolean isExemptFromAudit() {
-        return proof == IdentityProof.NONE;
+        return proof == IdentityProof.NONE || proof == IdentityProof.MISSING;
+    }
+
+    @Override
+    public FeatureLevel needs() {
+        return proof == IdentityProof.MISSING ? FeatureLevel.PROVEN_FIRST_IDENTITY : Command.super.needs();
     }
 }

@@ -69,6 +69,7 @@ final class WindowsStory {
                 "the hosts are up",
                 Duration.ofMinutes(1),
                 () -> !usher("host list", 0).contains("LOST"));
+        acceptOldTls();
         PortalScript.run(site.folder(), "portal-windows.mjs", cluster, facts(hosts, port, oldPassword, password));
         checkProof(password);
         checkHosts(password);
@@ -87,6 +88,16 @@ final class WindowsStory {
                 .content(StandardCharsets.UTF_8)
                 .contains("list lacks the domain controller", "NTLM is blocked (0x80090302), using NTLM (the KDC of")
                 .doesNotContain(oldPassword, password, NlaHosts.LOCAL_PASSWORD);
+    }
+
+    private void acceptOldTls() {
+        Duration limit = Duration.ofMinutes(1);
+        Waiting.until(
+                "the host with TLS 1.0 is refused",
+                limit,
+                () -> usher("host list", 0).contains("UNHEALTHY"));
+        usher("host trust old --yes", 0);
+        Waiting.until("it is accepted", limit, () -> !usher("host list", 0).contains("UNHEALTHY"));
     }
 
     private Map<String, ?> facts(NlaHosts hosts, int port, String oldPassword, String password) throws Exception {

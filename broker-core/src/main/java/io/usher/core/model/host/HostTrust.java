@@ -5,17 +5,31 @@ import java.util.Optional;
 /**
  * The recorded identity of an agentless host.
  *
- * @param proof of the trusted identity; NONE if it was the first that was seen
+ * @param proof of the trusted identity; NONE if it was the first that was seen; MISSING if none is trusted yet
  * @param presented another identity that was last seen at its address, and is not trusted
  */
 public record HostTrust(HostIdentity trusted, IdentityProof proof, Optional<HostIdentity> presented) {
 
-    public static HostTrust of(HostIdentity trusted, IdentityProof proof) {
-        return new HostTrust(trusted, proof, Optional.empty());
+    /** Returns the record of a host's first identity. */
+    public static HostTrust of(HostIdentity first, IdentityProof proof) {
+        return proof == IdentityProof.MISSING
+                ? new HostTrust(new HostIdentity("", false), proof, Optional.of(first))
+                : new HostTrust(first, proof, Optional.empty());
+    }
+
+    /** Whether any identity has been trusted. */
+    public boolean isEstablished() {
+        return proof != IdentityProof.MISSING;
     }
 
     /** Returns the record after an identity was seen. Only an administrator can accept a downgrade. */
     public HostTrust after(HostIdentity seen, IdentityProof given) {
+        if (!isEstablished()) {
+            return of(seen, given);
+        }
+        if (given == IdentityProof.MISSING) {
+            return after(seen, IdentityProof.NONE);
+        }
         boolean isSameCertificate = seen.certificate().equals(trusted.certificate());
         boolean isAccepted = given == IdentityProof.ADMINISTRATOR
                 || (!seen.isDowngradeOf(trusted) && (isSameCertificate || given != IdentityProof.NONE));

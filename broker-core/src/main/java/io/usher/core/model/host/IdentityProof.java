@@ -8,5 +8,7 @@ public enum IdentityProof {
     CA,
     /** The host's service principal has confirmed the certificate's key in a logon. */
     KERBEROS,
-    ADMINISTRATOR
+    ADMINISTRATOR,
+    /** Like {@link #NONE}, but not even a first identity is trusted. */
+    MISSING
 }

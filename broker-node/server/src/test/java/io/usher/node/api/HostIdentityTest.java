@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.GrantRole;
 import io.usher.core.command.UpdateHost;
+import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.ConfigEntry;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.security.IdentityPattern;
@@ -23,6 +25,7 @@ import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.HostTrust.Proof;
 import io.usher.proto.v1.ReportHostIdentityRequest;
 import io.usher.proto.v1.ReportHostIdentityResponse.Verdict;
+import io.usher.proto.v1.TrustHostRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -109,6 +112,43 @@ class HostIdentityTest {
         assertThat(view(BrokerView::applied))
                 .as("a repeated report writes nothing")
                 .isEqualTo(before);
+    }
+
+    @Test
+    void aSiteWithACaForItsHostsTrustsNoOtherFirstCertificate() {
+        api.broker.apply(new UpdateSiteConfig(
+                Optional.empty(), List.of(new ConfigEntry("agentless-hosts.ca", List.of("PEM"), "")), 0));
+
+        actAs("gw1", Role.GATEWAY);
+        assertThat(report("a", true, Proof.PROOF_CA)).isEqualTo(Verdict.VERDICT_UNTRUSTED);
+        actAs("gw2", Role.PORTAL);
+        assertThat(report("a", true, Proof.PROOF_NONE)).isEqualTo(Verdict.VERDICT_UNTRUSTED);
+        assertThat(warnings()).contains("agentless-hosts.ca does not prove", "'usher host trust win1'");
+
+        assertThat(report("b", true, Proof.PROOF_CA)).isEqualTo(Verdict.VERDICT_TRUSTED);
+        assertThat(report("b", true, Proof.PROOF_NONE)).isEqualTo(Verdict.VERDICT_TRUSTED);
+    }
+
+    @Test
+    void aHostWithoutTlsNeedsConsent() {
+        assertThat(report("", false, Proof.PROOF_CA)).isEqualTo(Verdict.VERDICT_UNTRUSTED);
+        assertThat(report("", false, Proof.PROOF_NONE)).isEqualTo(Verdict.VERDICT_UNTRUSTED);
+        assertThat(warnings()).contains("offers no TLS 1.2", "'usher host trust win1'");
+
+        HostIdentityServiceGrpc.newBlockingStub(api.hosts().getChannel())
+                .trustHost(TrustHostRequest.newBuilder()
+                        .setName("hosts/win1")
+                        .setIdentity(HostIdentity.getDefaultInstance())
+                        .build());
+
+        assertThat(report("", false, Proof.PROOF_NONE)).isEqualTo(Verdict.VERDICT_TRUSTED);
+    }
+
+    @Test
+    void aHostThatTurnsTlsOnIsTrustedAtFirstUse() {
+        report("", false, Proof.PROOF_NONE);
+
+        assertThat(report("a", true, Proof.PROOF_NONE)).isEqualTo(Verdict.VERDICT_TRUSTED);
     }
 
     private void actAs(String name, Role role) {

@@ -22,7 +22,8 @@ public final class AgentlessSection implements ConfigSection {
     public static final ConfigKey<String> CA = ConfigKey.certificates(
             "CA certificates",
             "agentless-hosts.ca",
-            "CA certificates (PEM). A host's new certificate from one of them is trusted automatically.");
+            "CA certificates (PEM). A host's certificate from one of them is trusted. Any other, even its first, needs"
+                    + " 'usher host trust'.");
     public static final ConfigKey<Long> CHECK_PORT = ConfigKey.of(
                     "Agent check port",
                     Option.optional(

@@ -112,7 +112,8 @@ final class IdentityCheck {
     /** Reads the latest verdict. A host that awaits Kerberos passes, because only a logon can prove it. */
     HealthCheck healthCheck() {
         CheckResult untrusted = CheckResult.failed(
-                HealthProblem.Cause.CAUSE_UNTRUSTED_IDENTITY, "its certificate or its use of NLA has changed");
+                HealthProblem.Cause.CAUSE_UNTRUSTED_IDENTITY,
+                "its certificate, or its lack of TLS or NLA, is not trusted");
         return new HealthCheck(
                 "identity",
                 HEALTH_INTERVAL,

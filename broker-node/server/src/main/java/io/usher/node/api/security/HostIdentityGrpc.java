@@ -3,11 +3,13 @@ package io.usher.node.api.security;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Answer.HostAnswer;
 import io.usher.core.command.RecordHostIdentity;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIdentity;
 import io.usher.core.model.host.HostTrust;
 import io.usher.core.model.host.IdentityProof;
+import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.caller.AccessTable;
@@ -16,6 +18,7 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.HostMapping;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.replication.Freshness;
+import io.usher.node.siteconfig.section.AgentlessSection;
 import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.HostTrust.Proof;
 import io.usher.proto.v1.ReportHostIdentityRequest;
@@ -59,9 +62,12 @@ public final class HostIdentityGrpc extends HostIdentityServiceGrpc.HostIdentity
             ReportHostIdentityRequest request, StreamObserver<ReportHostIdentityResponse> observer) {
         IdentityProof proof = credible(request.getProof(), Caller.current());
         calls.answer(observer, call -> {
-            RecordHostIdentity command = command(new FieldChecks(), request.getName(), request.getIdentity(), proof);
-            return call.read(Freshness.LINEARIZABLE, view -> view.host(command.id()))
-                    .thenCompose(found -> record(call, command, found.value()))
+            RecordHostIdentity claimed = command(new FieldChecks(), request.getName(), request.getIdentity(), proof);
+            return call.read(
+                            Freshness.LINEARIZABLE,
+                            view -> new Sighting(weighed(view, claimed), view.host(claimed.id())))
+                    .thenCompose(found ->
+                            record(call, found.value().command(), found.value().host()))
                     .thenApply(trust -> ReportHostIdentityResponse.newBuilder()
                             .setVerdict(verdict(trust))
                             .build());
@@ -78,6 +84,25 @@ public final class HostIdentityGrpc extends HostIdentityServiceGrpc.HostIdentity
             case PROOF_KERBEROS -> IdentityProof.KERBEROS;
             default -> IdentityProof.NONE;
         };
+    }
+
+    private record Sighting(RecordHostIdentity command, Optional<Host> host) {}
+
+    /**
+     * Trust at first use is for hosts that nothing else can prove. It does not do where the site has named their CA,
+     * nor without a certificate, which any machine could imitate for good.
+     */
+    private static RecordHostIdentity weighed(BrokerView view, RecordHostIdentity claimed) {
+        boolean isFirst = view.host(claimed.id())
+                .flatMap(Host::trust)
+                .filter(HostTrust::isEstablished)
+                .isEmpty();
+        boolean hasCa = view.config().find(AgentlessSection.CA.name()).isPresent();
+        boolean lacksProof =
+                claimed.identity().certificate().isEmpty() || (hasCa && claimed.proof() == IdentityProof.NONE);
+        return isFirst && lacksProof && view.featureLevel().covers(FeatureLevel.PROVEN_FIRST_IDENTITY)
+                ? new RecordHostIdentity(claimed.id(), claimed.identity(), IdentityProof.MISSING)
+                : claimed;
     }
 
     private static CompletionStage<HostTrust> record(Call call, RecordHostIdentity command, Optional<Host> found) {

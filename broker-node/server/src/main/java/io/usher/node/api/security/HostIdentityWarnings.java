@@ -31,6 +31,13 @@ final class HostIdentityWarnings {
     private static String changed(Host host) {
         HostTrust trust = host.trust().orElseThrow();
         HostIdentity presented = trust.presented().orElseThrow();
+        if (!trust.isEstablished()) {
+            String problem = presented.certificate().isEmpty()
+                    ? "offers no TLS 1.2, so passwords may be readable in transit. Turn it on"
+                    : "presents a first certificate that agentless-hosts.ca does not prove. Issue it one for its name";
+            return "nobody can connect to host " + host.id() + ", which " + problem
+                    + ", or accept the host with 'usher host trust " + host.id() + "'";
+        }
         String change = presented.isDowngradeOf(trust.trusted())
                 ? "no longer uses " + (presented.certificate().isEmpty() ? "TLS" : "NLA")
                 : "presents a new certificate";

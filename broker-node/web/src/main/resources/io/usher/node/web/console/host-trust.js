@@ -7,7 +7,7 @@ import { id } from "./words.js";
 
 const PROOFS = new Map([
   ["PROOF_NONE", "first use"], ["PROOF_CA", "CA"], ["PROOF_KERBEROS", "Kerberos"],
-  ["PROOF_ADMINISTRATOR", "administrator"]
+  ["PROOF_ADMINISTRATOR", "administrator"], ["PROOF_MISSING", "not yet"]
 ]);
 
 /** @param {Identity} identity */
