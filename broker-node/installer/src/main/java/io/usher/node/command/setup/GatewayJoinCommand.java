@@ -86,7 +86,8 @@ public final class GatewayJoinCommand extends JoinCommand {
         Optional<Portal> wanted = portal.plan(this, id, () -> address(token));
         // Not if only its port is taken: the next run would set up a portal with the same certificate.
         boolean noPortal = spec.commandLine().getParseResult().hasMatchedOption("--no-portal");
-        resource = resource.or(this::presentResource).or(() -> noPortal ? Optional.of("desktop") : Optional.empty());
+        resource = resource.or(new ServiceText(folders)::presentRdpResource)
+                .or(() -> noPortal ? Optional.of("desktop") : Optional.empty());
         if (wanted.isEmpty() && resource.isEmpty()) {
             throw new CommandFailedException(
                     ExitCode.CONFLICT,
@@ -111,15 +112,6 @@ public final class GatewayJoinCommand extends JoinCommand {
                         "clients can connect",
                         () -> wanted.flatMap(Portal::missing).or(() -> resource.flatMap(_ -> missing()))));
         return new SetupPlan(portal.withCertificate(steps, folders));
-    }
-
-    /** Repeating the command, as for a trusted certificate, must not cut off the RDP clients of a gateway. */
-    private Optional<String> presentResource() {
-        return PresentConfiguration.ofGateway(folders()).stream()
-                .flatMap(config -> config.ports().stream())
-                .filter(port -> port.listen().port() == ServiceText.RDP_PORT)
-                .map(PublishedPort::resource)
-                .findFirst();
     }
 
     @Override

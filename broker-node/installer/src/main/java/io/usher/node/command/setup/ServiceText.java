@@ -8,6 +8,7 @@ import io.usher.node.config.option.ListType;
 import io.usher.node.config.option.OptionTypes;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.gateway.config.PortalConfig;
+import io.usher.node.gateway.config.PublishedPort;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -122,6 +123,15 @@ record ServiceText(MachineFolders folders) {
                 .flatMap(PortalConfig::resource)
                 .map(id -> "  # RDP clients that connect to the same port get this desktop.\n  resource: " + id + "\n")
                 .orElse("");
+    }
+
+    /** Repeating 'gateway join', as for a trusted certificate, must not cut off the RDP clients of a gateway. */
+    Optional<String> presentRdpResource() {
+        return PresentConfiguration.ofGateway(folders).stream()
+                .flatMap(config -> config.ports().stream())
+                .filter(port -> port.listen().port() == RDP_PORT)
+                .map(PublishedPort::resource)
+                .findFirst();
     }
 
     /** Adds an order to the text of a gateway with a portal, whose section is the last before the brokers. */

@@ -100,6 +100,17 @@ class RepeatedSetupTest {
         assertThat(gatewayText()).contains("\n  resource: office\n");
     }
 
+    @Test
+    void keepsThePortForRdpOnlyWhereItIsOpenAlready() throws Exception {
+        new OwnGatewayCertificate(folders, "m1", Instant.now()).run();
+        String fresh = gatewayText();
+        Files.writeString(folders.configuration(Service.GATEWAY), fresh);
+        assertThat(new ServiceText(folders).presentRdpResource()).isEmpty();
+
+        Files.writeString(folders.configuration(Service.GATEWAY), "ports: ['0.0.0.0:3389=office']\n" + fresh);
+        assertThat(new ServiceText(folders).presentRdpResource()).contains("office");
+    }
+
     private String gatewayText() {
         PortalSetup.Portal portal = new PortalSetup.Portal(new Address("0.0.0.0", 443), List.of("desk.example"));
         return new ServiceText(folders)
