@@ -26,6 +26,7 @@ import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.KnownGroups;
+import io.usher.core.model.security.SecuritySettings;
 import io.usher.core.model.security.SignIn;
 import io.usher.core.model.security.SignInMethod;
 import io.usher.core.state.BrokerView;
@@ -84,7 +85,15 @@ final class SiteDecider {
     }
 
     private Ruling updateSecurity(UpdateSecuritySettings command) {
-        return change(command.expected(), site -> site.with(command.security(), context.position()));
+        return change(
+                command.expected(), site -> site.with(withEnrollmentEnd(command.security(), site), context.position()));
+    }
+
+    private SecuritySettings withEnrollmentEnd(SecuritySettings next, Site site) {
+        return site.featureLevel().covers(FeatureLevel.ENROLLMENT_PERIOD)
+                ? next.with(next.secondFactor()
+                        .withEnrollmentEnd(site.securitySettings().secondFactor(), context.now()))
+                : next;
     }
 
     private Ruling updateBranding(UpdateBranding command) {
@@ -162,7 +171,7 @@ final class SiteDecider {
         if (last.isPresent()) {
             return Ruling.refuse(RefusalReason.LAST_ADMINISTRATOR, "identity", last.get());
         }
-        Site site = upgrade.adapt(raised, context.position());
+        Site site = upgrade.adapt(raised, context.position(), context.now());
         return new Ruling(
                 answer(site),
                 Stream.concat(Stream.of(new SiteChanged(site)), upgrade.extendedLogins(context.now()))

@@ -81,6 +81,28 @@ class OneSecurityModeTest {
     }
 
     @Test
+    void endlessEnrollmentGetsAnEndAndThoseWithoutAFactorAreNamed() {
+        usher("security update --second-factor required");
+        broker.commit(new CreateSignIn(
+                "a".repeat(64),
+                new SignInClaims(new UserName("ann"), List.of(), SignInMethod.DIRECTORY, "", List.of(), List.of())));
+        assertThat(changes()).singleElement().asString().contains("14 days after the upgrade", "alice, ann, bob");
+
+        upgrade();
+        assertThat(changes())
+                .singleElement()
+                .asString()
+                .contains("from 2026-03-15T12:00:00Z", "alice, ann, bob", "'usher second-factor reset NAME'");
+
+        usher("security update --enroll-until now");
+        assertThat(changes()).hasSize(1);
+        for (String user : List.of("alice", "ann", "bob", "carol", "dave")) {
+            usher("second-factor reset " + user + " --url https://portal --yes");
+        }
+        assertThat(changes()).isEmpty();
+    }
+
+    @Test
     void changesCanBeAcceptedAndLaterGrantsAreNoChanges() {
         usher("role grant auditor cn:monitor");
         usher("role grant portal ou:portals");

@@ -2,13 +2,16 @@ package io.usher.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.SecuritySettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +39,37 @@ class SecurityInFilesTest {
 
             assertThat(security(first).secondFactor().required()).isTrue();
             assertThat(List.of(security(applied), security(copied))).containsOnly(security(first));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"security update --second-factor required", "site config set security.second-factor=required"})
+    void requiringASecondFactorSaysWhenEnrollmentEnds(String command) throws IOException {
+        try (SampleBroker broker = at(7)) {
+            assertThat(succeeds(broker, command).err()).contains("from 2026-03-15T12:00:00Z, users need a link");
+        }
+    }
+
+    @Test
+    void noFileOrCopyReopensEnrollment() throws IOException {
+        try (SampleBroker broker = at(7);
+                SampleBroker old = at(6)) {
+            succeeds(old, "security update --second-factor required");
+            succeeds(broker, apply("security: {second-factor: required}"));
+            Optional<LogTime> end = Optional.of(broker.view().now().plus(Duration.ofDays(14)));
+            assertThat(security(broker).secondFactor().enrollUntil()).isEqualTo(end);
+            String export = succeeds(broker, "export").out();
+            broker.sleep(Duration.ofDays(15));
+
+            for (String file : List.of(export, "security: {second-factor: required, enroll-until: always}")) {
+                assertThat(succeeds(broker, apply(file)).out()).contains("Nothing to change");
+            }
+            succeeds(broker, "site copy-settings --from " + old.address());
+            succeeds(broker, "security update --second-factor off --yes");
+            succeeds(broker, "security update --second-factor required");
+
+            assertThat(security(broker).secondFactor().enrollUntil()).isEqualTo(end);
         }
     }
 

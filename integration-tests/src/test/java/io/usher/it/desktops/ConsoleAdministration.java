@@ -56,7 +56,7 @@ final class ConsoleAdministration implements AutoCloseable {
     /** Lets users sign in with their host accounts again, and without a second factor. */
     void undoSignInSettings() {
         site.usher("site config set sign-in.host-accounts=true --unset sign-in.directory");
-        site.usher("security update --second-factor=off --yes");
+        site.usher("security update --second-factor=off --enroll-until=always --yes");
         site.brokers().forEach(broker -> broker.awaitLog("usher-gateway", "the site's sign-in.host-accounts settings"));
     }
 

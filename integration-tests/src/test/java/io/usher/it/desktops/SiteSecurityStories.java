@@ -34,7 +34,7 @@ class SiteSecurityStories {
     @Test
     void onlyASecondFactorLeadsToANewPasswordAndASession() throws IOException {
         site.usher("security update --second-factor=required");
-        site.afterStory(() -> site.usher("security update --second-factor=off --yes"));
+        site.afterStory(() -> site.usher("security update --second-factor=off --enroll-until=always --yes"));
 
         LabUser user = site.newUser();
         site.host().type("chage --lastday 0 " + user.name());

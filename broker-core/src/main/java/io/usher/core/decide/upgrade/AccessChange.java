@@ -13,6 +13,8 @@ public record AccessChange(Kind kind, String subject, String detail) {
         HOST_ACCOUNTS,
         /** A sign-in is shorter than a working day, and now ends its tunnels. */
         TUNNELS,
+        /** Enrollment of a second factor with the password alone gets an end. */
+        ENROLLMENT,
         /** The certificate of the machine in the subject loses the role in the detail. */
         MACHINE,
         /** The group in the subject loses the role in the detail. */

@@ -66,6 +66,7 @@ public final class AccessChanges {
             case HOST_ACCOUNTS -> !settings.strict() && !settings.hostAccountRoles();
             case MACHINE -> !settings.strict();
             case TUNNELS -> !settings.closeTunnels();
+            case ENROLLMENT -> settings.secondFactor().enrollUntil().isEmpty();
             case ROLE_OF_GROUP, RULE_OF_GROUP -> settings.groupsFollowDomains();
             case DOMAIN, ROLE_OF_USER -> true;
             case AUDITOR -> !settings.restrictAuditors();
@@ -76,6 +77,9 @@ public final class AccessChanges {
         return switch (kind) {
             case HOST_ACCOUNTS -> Stream.of(new AccessChange(kind, "", "")).filter(any -> hostAccountsHaveRoles());
             case TUNNELS -> Stream.of(new AccessChange(kind, "", "")).filter(any -> hasShortTunnels());
+            case ENROLLMENT ->
+                Stream.of(new AccessChange(kind, "", ""))
+                        .filter(any -> site.securitySettings().secondFactor().required());
             case MACHINE ->
                 grants().filter(this::isOfMachine)
                         .map(grant -> new AccessChange(

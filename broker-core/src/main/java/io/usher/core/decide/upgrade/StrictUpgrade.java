@@ -5,6 +5,7 @@ import io.usher.core.event.Event;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.Site;
+import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.gateway.SharedAddress;
 import io.usher.core.model.security.IdentityPattern;
 import io.usher.core.model.security.JoinPurpose;
@@ -34,12 +35,16 @@ public record StrictUpgrade(BrokerView view, Site before) {
     }
 
     /** The raised site with what it keeps. */
-    public Site adapt(Site raised, LogPosition position) {
+    public Site adapt(Site raised, LogPosition position, LogTime now) {
         List<AccessChange> changes = new AccessChanges(view, before).coming();
         Site site = raised.withDomainOr(SeparatedUsers.withDomain(view, before).domain())
                 .withSharedAddress(raised.sharedAddress().map(StrictUpgrade::withUnicast), position);
         if (changes.stream().anyMatch(change -> change.kind() == AccessChange.Kind.HOST_ACCOUNTS)) {
             site = site.with(site.securitySettings().withHostAccountRoles(), position);
+        }
+        if (changes.stream().anyMatch(change -> change.kind() == AccessChange.Kind.ENROLLMENT)) {
+            SecondFactorPolicy open = before.securitySettings().secondFactor();
+            site = site.with(site.securitySettings().with(open.withEnrollmentEnd(open, now)), position);
         }
         List<String> ids = changes.stream().map(AccessChange::id).toList();
         return ids.isEmpty()

@@ -3,13 +3,15 @@ package io.usher.core.model.factor;
 import io.usher.core.model.AddressRange;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.Range;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * What the site asks for beside the first factor.
  *
- * @param enrollUntil the end of enrollment at first use; empty for none
+ * @param enrollUntil the end of enrollment at first use; empty for none, which from feature level 7 is only possible
+ *     while no factor is required
  * @param exemptNetworks clients there need no second factor
  * @param providerClaims {@code acr=VALUE} or {@code amr=VALUE}: each shows that an OpenID Connect provider has checked
  *     a second factor
@@ -23,6 +25,9 @@ public record SecondFactorPolicy(
     public static final SecondFactorPolicy OFF = new SecondFactorPolicy(false, Optional.empty(), List.of(), List.of());
 
     private static final int MAX_ENTRIES = 64;
+
+    /** Long enough for most users to sign in once, also around a week's holiday. */
+    private static final Duration ENROLLMENT_PERIOD = Duration.ofDays(14);
 
     public SecondFactorPolicy {
         exemptNetworks = requireNetworks(exemptNetworks);
@@ -42,6 +47,18 @@ public record SecondFactorPolicy(
             throw new IllegalArgumentException("a claim must look like acr=VALUE or amr=VALUE");
         }
         return List.copyOf(claims);
+    }
+
+    /**
+     * This policy, with an end of enrollment if it requires a factor. A site that has required one keeps its end, so
+     * that settings without one do not reopen enrollment.
+     */
+    public SecondFactorPolicy withEnrollmentEnd(SecondFactorPolicy before, LogTime now) {
+        if (!required || enrollUntil.isPresent()) {
+            return this;
+        }
+        LogTime end = before.enrollUntil.filter(any -> before.required).orElseGet(() -> now.plus(ENROLLMENT_PERIOD));
+        return new SecondFactorPolicy(true, Optional.of(end), exemptNetworks, providerClaims);
     }
 
     public boolean exempts(String address) {

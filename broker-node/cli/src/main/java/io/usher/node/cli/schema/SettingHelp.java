@@ -60,7 +60,7 @@ public final class SettingHelp {
                     parts.add("inherit for " + parent(key));
                 }
             }
-            case "never", "always" -> parts.add(declared.getUnset() + " for no limit");
+            case "never" -> parts.add("never for no limit");
             case "none" -> parts.add("none to remove " + (key.field().isRepeated() ? "all" : "it"));
             default -> {}
         }

@@ -69,7 +69,7 @@ public final class SecurityCommand extends CommandGroup {
             name = "update",
             description = "Change security settings. Only the given options change.",
             footer = {
-                "  usher security update --second-factor required --enroll-until 2027-03-01",
+                "  usher security update --second-factor required",
                 "  usher security update --sign-in-lifetime 10h --sign-in-idle-timeout 1h"
             })
     static final class Update extends ChangeCommand {
@@ -91,6 +91,7 @@ public final class SecurityCommand extends CommandGroup {
                     update.send(broker, SiteServiceGrpc.getUpdateSecuritySettingsMethod(), settings, fields);
             printer.one(response, response.getSecuritySettings(), TABLE);
             printer.summary(ChangeVerb.UPDATE, "the security settings");
+            response.getWarningsList().forEach(text -> printNote("warning: " + text));
             return ExitCode.DONE;
         }
     }

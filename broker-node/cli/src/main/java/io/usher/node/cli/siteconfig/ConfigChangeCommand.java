@@ -26,6 +26,7 @@ import io.usher.proto.v1.SiteConfigMachine;
 import io.usher.proto.v1.SiteConfigServiceGrpc;
 import io.usher.proto.v1.SiteConfigSetting;
 import io.usher.proto.v1.SiteConfigValue;
+import io.usher.proto.v1.UpdateSecuritySettingsResponse;
 import io.usher.proto.v1.UpdateSiteConfigRequest;
 import io.usher.proto.v1.UpdateSiteConfigResponse;
 import java.util.Collections;
@@ -107,6 +108,10 @@ abstract class ConfigChangeCommand extends ChangeCommand {
             return UpdateSiteConfigResponse.newBuilder()
                     .setHeader((ResponseHeader)
                             response.getField(response.getDescriptorForType().findFieldByName("header")))
+                    .addAllWarnings(
+                            response instanceof UpdateSecuritySettingsResponse security
+                                    ? security.getWarningsList()
+                                    : List.of())
                     .build();
         }
         ChangeSettingsRequest.Builder batch = ChangeSettingsRequest.newBuilder().setAllowLockout(allowsLockout);

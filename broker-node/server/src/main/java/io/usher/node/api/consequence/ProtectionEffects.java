@@ -84,6 +84,8 @@ record ProtectionEffects(Transition change, Findings found) {
         String domains = OidcSection.HOSTED_DOMAINS.name();
         weakens(
                 methods.contains(SignInMethod.OPENID_CONNECT)
+                        // With Google they then follow the domains of user names.
+                        && !is.values(OidcSection.ISSUER.name()).contains("https://accounts.google.com")
                         && was.find(domains).isPresent()
                         && is.find(domains).isEmpty(),
                 domains,

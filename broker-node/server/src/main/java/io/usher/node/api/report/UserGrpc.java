@@ -114,7 +114,8 @@ public final class UserGrpc extends UserServiceGrpc.UserServiceImplBase {
         return Listing.of(page, first.values(), names::user, user -> true).map(user -> describe(view, user, now));
     }
 
-    private static Stream<UserName> mentioned(BrokerView view, LogTime now) {
+    /** Returns every user whom the site knows, some of them several times. */
+    public static Stream<UserName> mentioned(BrokerView view, LogTime now) {
         SecurityView security = view.security();
         Stream<UserName> remembered = Stream.of(
                         security.knownGroups(), security.knownBrowsers(), security.linkedAccounts())

@@ -1,6 +1,5 @@
 package io.usher.node.api.security;
 
-import io.usher.core.model.factor.SecondFactorPolicy;
 import io.usher.core.model.security.Role;
 import io.usher.core.state.BrokerView;
 import io.usher.node.condition.Condition;
@@ -24,11 +23,6 @@ public final class SecurityWarnings {
 
     private static List<String> settings(BrokerView view) {
         List<String> warnings = new ArrayList<>();
-        SecondFactorPolicy secondFactor = view.securitySettings().secondFactor();
-        if (secondFactor.required() && secondFactor.enrollUntil().isEmpty()) {
-            warnings.add("a password alone enrolls a user's first second factor, without an end; run"
-                    + " 'usher site config set security.enroll-until=DATE'");
-        }
         if (view.roles().rolesOf(List.of("ou:gateways")).contains(Role.PORTAL)) {
             warnings.add("every gateway has the role portal, and so can sign in as any user; run 'usher role grant"
                     + " portal cn:NAME' for each existing portal, 'usher role grant portal ou:portals' for new"

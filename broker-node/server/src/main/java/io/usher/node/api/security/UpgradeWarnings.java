@@ -25,6 +25,8 @@ final class UpgradeWarnings {
                 ? "; to accept all such changes, run 'usher site config unset " + AccessChanges.KEY + "'"
                 : "";
         return AccessChanges.open(view).stream()
+                .filter(change -> change.kind() != AccessChange.Kind.ENROLLMENT
+                        || !EnrollmentWarning.of(view).isSettled())
                 .limit(MAX_SHOWN)
                 .map(change -> ConditionType.ACCESS_CHANGED.of(text(change, view) + dismissal))
                 .toList();
@@ -41,6 +43,7 @@ final class UpgradeWarnings {
             case TUNNELS ->
                 "with the upgrade, RDP clients are disconnected when their sign-in ends, within a working day; run"
                         + " 'usher site config set security.sign-in-lifetime=12h'";
+            case ENROLLMENT -> EnrollmentWarning.of(view).text();
             case MACHINE ->
                 "with the upgrade, the certificate of machine " + subject + " loses the role " + role
                         + "; give its programs a credential with 'usher credential create', grant the role to a person"

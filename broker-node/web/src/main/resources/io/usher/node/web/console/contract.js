@@ -775,7 +775,7 @@ export const SETTINGS = {
   },
   "SecuritySettings.enrollEndTime": {
     label: "Self-enrollment ends on", unset: "always", option: "enroll-until",
-    comment: "Until when users may enroll their first second factor without a link of the help desk.",
+    comment: "Until when users may enroll their first second factor without a link from the help desk. If it is not set, requiring a second factor sets it to 14 days later. It cannot be unset while one is required.",
   },
   "SecuritySettings.secondFactorExemptNetworks": {
     label: "Exempt networks", max: "64", unset: "none", option: "second-factor-exempt",

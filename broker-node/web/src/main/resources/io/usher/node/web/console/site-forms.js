@@ -11,7 +11,7 @@ const ADVANCED = { group: "Advanced" };
 
 /** @type {import("./kinds.js").Kind<number | null>} The start of a day in UTC. */
 const END_DATE = {
-  control: { kind: "date", isOptional: true, placeholder: "No end" },
+  control: { kind: "date", isOptional: true, placeholder: "In 14 days" },
   show: (time) => time ? new Date(time).toISOString().slice(0, 10) : "",
   parse: (text) => {
     if (text && !/^[2-9]\d{3}-/.test(text)) {
@@ -71,8 +71,8 @@ export function editSecondFactor(before) {
     warnings: (/** @type {Values} */ after) => [
       when(after) && !when(before) && "Users who are signed in without a second factor, which may include you, must "
         + "sign in again, and their tabs disconnect. A link from 'usher console' keeps working.",
-      when(after) && !after.enrollEndTime && "Without an end date, a stolen password is enough to set up the first "
-        + "factor of a user who has none."
+      when(after) && !after.enrollEndTime && (when(before) && before.enrollEndTime ? "The present end date stays."
+        : "For 14 days, a password is enough to set up a user's first factor.")
     ]
   };
 }
