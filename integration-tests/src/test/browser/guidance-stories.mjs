@@ -85,18 +85,19 @@ async function aMistypedNameLeadsToTheUser(page, site) {
 }
 
 async function aWarningLinksToTheFieldThatEndsIt(page, site) {
-  const updateMask = "secondFactorRequired";
-  await site.call("SiteService/UpdateSecuritySettings",
-    { securitySettings: { secondFactorRequired: true }, updateMask });
+  const setHostAccounts = (...values) => site.call("SiteConfigService/UpdateSiteConfig",
+    { changes: [{ key: "sign-in.host-accounts", values }], allowLockout: true });
+  await setHostAccounts("false");
   await visit(page, "Overview");
-  const warning = page.getByRole("link", { name: /set “Self-enrollment ends on” under Settings/, includeHidden: true });
+  const warning = page.getByRole("link", { name: /sign-in.host-accounts=true under Settings/, includeHidden: true });
   await warning.waitFor({ state: "attached" });
   await page.getByRole("region", { name: "Site health" }).locator("details")
     .evaluateAll((all) => all.forEach((details) => details.toggleAttribute("open", true)));
   await fitsEverywhere(page, "linked-warning");
   await warning.click();
   await page.getByRole("button", { name: "Edit security settings" }).waitFor();
-  await site.call("SiteService/UpdateSecuritySettings", { securitySettings: {}, updateMask, confirm: true });
+  await setHostAccounts("true");
+  await setHostAccounts();
 }
 
 export const GUIDANCE = [

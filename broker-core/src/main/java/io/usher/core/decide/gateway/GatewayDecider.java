@@ -11,6 +11,7 @@ import io.usher.core.decide.enrollment.RemovedMachines;
 import io.usher.core.event.GatewayChanged;
 import io.usher.core.event.GatewayRemoved;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.gateway.Gateway;
 import io.usher.core.model.gateway.GatewayState;
 import io.usher.core.model.security.JoinPurpose;
@@ -19,7 +20,7 @@ import io.usher.core.state.Limits;
 import io.usher.core.state.gateway.GatewayView;
 import java.util.Optional;
 
-/** Rules of the list of gateways. It only informs administrators: no assignment depends on it. */
+/** Rules of the list of gateways. No assignment depends on it. */
 public final class GatewayDecider {
 
     public static final CommandTable<GatewayDecider> COMMANDS = CommandTable.of(GatewayDecider::new)
@@ -29,11 +30,13 @@ public final class GatewayDecider {
 
     private final GatewayView gateways;
     private final LogTime now;
+    private final boolean remembersSignIn;
     private final RemovedMachines removals;
 
     GatewayDecider(BrokerView view, CommandContext context) {
         this.gateways = view.gateways();
         this.now = context.now();
+        this.remembersSignIn = view.featureLevel().covers(FeatureLevel.ALWAYS_STRICT);
         this.removals = new RemovedMachines(view, now);
     }
 
@@ -46,14 +49,22 @@ public final class GatewayDecider {
         LogTime since = before.filter(gateway -> gateway.state() == state)
                 .map(Gateway::since)
                 .orElse(now);
-        return Ruling.done(new GatewayChanged(new Gateway(command.id(), command.profile(), state, since, now)));
+        boolean hadOwnSignIn =
+                remembersSignIn && before.filter(Gateway::hasHadOwnSignIn).isPresent();
+        return Ruling.done(
+                new GatewayChanged(new Gateway(command.id(), command.profile(), state, since, now, hadOwnSignIn)));
     }
 
     private Ruling markDown(MarkGatewayDown command) {
         return gateways.find(command.id())
                 .filter(gateway -> gateway.isOverdue(now))
                 .map(gateway -> Ruling.done(new GatewayChanged(new Gateway(
-                        gateway.id(), gateway.profile(), GatewayState.DOWN, gateway.reported(), gateway.reported()))))
+                        gateway.id(),
+                        gateway.profile(),
+                        GatewayState.DOWN,
+                        gateway.reported(),
+                        gateway.reported(),
+                        gateway.hadOwnSignIn()))))
                 .orElse(Ruling.done());
     }
 

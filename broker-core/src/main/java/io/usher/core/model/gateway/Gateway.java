@@ -1,5 +1,6 @@
 package io.usher.core.model.gateway;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogTime;
 import java.time.Duration;
 import java.util.List;
@@ -9,11 +10,29 @@ import java.util.List;
  *
  * @param since when it entered its state; for one that is down, when it reported last
  * @param reported when it reported last
+ * @param hadOwnSignIn whether an earlier report had sign-in methods from its own file
  */
-public record Gateway(GatewayId id, GatewayProfile profile, GatewayState state, LogTime since, LogTime reported) {
+public record Gateway(
+        GatewayId id,
+        GatewayProfile profile,
+        GatewayState state,
+        LogTime since,
+        LogTime reported,
+        @AddedLater(level = 7) boolean hadOwnSignIn) {
 
     /** How long a gateway may go without a report. It sends three in this time. */
     public static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** Whether its own file sets the sign-in methods, or ever has. It then takes no host accounts by default. */
+    public boolean hasHadOwnSignIn() {
+        return hadOwnSignIn || hasOwnSignIn();
+    }
+
+    /** Whether its own file sets the sign-in methods. */
+    public boolean hasOwnSignIn() {
+        return profile.sections().stream()
+                .anyMatch(status -> status.overridden() && status.section().startsWith("sign-in."));
+    }
 
     public boolean isUp() {
         return state == GatewayState.UP;

@@ -9,6 +9,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import io.usher.core.command.UpdateSignIn;
+import io.usher.core.model.gateway.Gateway;
+import io.usher.node.api.gateway.GatewayWarnings;
 import io.usher.node.config.option.Sources;
 import io.usher.node.gateway.config.GatewayConfig;
 import io.usher.node.gateway.config.GatewayConfiguration;
@@ -36,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -162,6 +165,28 @@ class FollowedSettingsTest {
     }
 
     @Test
+    void removingTheMethodsFromAFileTurnsNoHostAccountsOn() throws Exception {
+        site.broker.usher("site config set --skip-test --unset sign-in.directory sign-in.host-accounts=true");
+        site.broker.usher("site config unset sign-in");
+        start(site.broker.address(), "sign-in: {oidc: {issuer: 'http://127.0.0.1:1', client-id: usher}}");
+        awaitReport(Gateway::hasOwnSignIn);
+
+        gateways.removeLast().close();
+        start(site.broker.address(), "");
+        awaitReport(gateway -> !gateway.hasOwnSignIn());
+        // Now only the site's memory tells of the file.
+        gateways.removeLast().close();
+        start(site.broker.address(), "");
+
+        assertThat(post("visitor", JsonObject.of()).body()).contains("no sign-in method works");
+        assertThat(site.broker.read(GatewayWarnings::of))
+                .anyMatch(condition -> condition.text().contains("gateway edge has no sign-in method"));
+        site.broker.usher("site config set sign-in.host-accounts=true");
+        await().atMost(MemorySite.LIMIT)
+                .until(() -> post("visitor", JsonObject.of()).body().contains("\"password\":true"));
+    }
+
+    @Test
     void aGatewayWarnsThatItsRdpPortBypassesTheSitesDirectory() throws Exception {
         Logger logger = (Logger) LoggerFactory.getLogger(BypassWarning.class);
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
@@ -206,6 +231,12 @@ class FollowedSettingsTest {
 
             assertThat(response.toString()).contains("Start TLS", "time limit");
         }
+    }
+
+    private void awaitReport(Predicate<Gateway> isAwaited) {
+        await().atMost(MemorySite.LIMIT)
+                .until(() ->
+                        site.broker.read(view -> view.gateways().all().stream().anyMatch(isAwaited)));
     }
 
     private void awaitShown(String text) {

@@ -76,6 +76,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The real API and core on loopback, over a log in memory whose clock the test moves. */
@@ -175,6 +176,14 @@ final class MemoryBroker implements AutoCloseable {
     /** The commands that calls have submitted, whether or not the core has accepted them. */
     Queue<Command> written() {
         return written;
+    }
+
+    <T> T read(Function<BrokerView, T> query) {
+        return calls.open()
+                .read(Freshness.STALE, query)
+                .toCompletableFuture()
+                .join()
+                .value();
     }
 
     @Override

@@ -4,7 +4,6 @@ import com.google.common.hash.Hashing;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.gateway.GatewayId;
-import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.caller.Caller;
@@ -122,7 +121,7 @@ public final class GatewayConfigGrpc extends GatewayConfigServiceGrpc.GatewayCon
             Access access = Access.of(caller);
             GatewayId id = new FieldChecks()
                     .required("gateway", () -> GatewayMapping.id(request.getGateway(), caller.identity()));
-            return call.read(Freshness.LINEARIZABLE, BrokerView::config)
+            return call.read(Freshness.LINEARIZABLE, view -> GatewaySections.configFor(view, id))
                     .thenCompose(found -> sections(found.value(), request, access)
                             .thenApply(response -> response.setHeader(call.header(found))))
                     .thenCombine(tests.exchange(call, Names.of(id), request.getOutcomesList()), (response, pending) -> {

@@ -2,9 +2,11 @@ package io.usher.node.api.gateway;
 
 import io.usher.core.model.broker.SiteConfig;
 import io.usher.core.model.gateway.Gateway;
+import io.usher.core.model.gateway.GatewayId;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.configstore.ConfigStore;
+import io.usher.node.configstore.ConfiguredMethods;
 import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.section.DirectorySection;
@@ -41,6 +43,32 @@ final class GatewaySections {
                                 .setDetail(status.overridden() ? "gateway.yaml" : status.problem())
                                 .build()))
                 .toList();
+    }
+
+    /**
+     * Returns the configuration that a gateway gets. Removing the methods from its file must not turn host accounts on,
+     * although they may be right for the site's other gateways.
+     */
+    static SiteConfig configFor(BrokerView view, GatewayId id) {
+        SiteConfig config = view.config();
+        String key = HostAccountsSection.ENABLED.name();
+        return config.find(key).isEmpty()
+                        && view.gateways()
+                                .find(id)
+                                .filter(Gateway::hasHadOwnSignIn)
+                                .isPresent()
+                ? config.withFirstOf(key, List.of("false"), config.changed())
+                : config;
+    }
+
+    /** Whether a portal has no sign-in method only because its file had some before. */
+    static boolean hasLostSignIn(BrokerView view, Gateway gateway) {
+        return !gateway.hasOwnSignIn()
+                && !gateway.profile().portalAddress().isEmpty()
+                && !lacksSignIn(view)
+                && new ConfiguredMethods(configFor(view, gateway.id()))
+                        .enabled()
+                        .isEmpty();
     }
 
     static boolean isSet(SiteConfig config, ConfigSection section) {

@@ -16,6 +16,9 @@ import java.util.List;
 /** Finds the problems of gateways that need an operator. */
 public final class GatewayWarnings {
 
+    private static final String ADD_METHOD =
+            "set a directory or an identity provider, or run 'usher site config set sign-in.host-accounts=true'";
+
     private GatewayWarnings() {}
 
     public static List<Condition> of(BrokerView view) {
@@ -38,10 +41,15 @@ public final class GatewayWarnings {
                     .map(status -> "gateway " + gateway.id() + " cannot apply the site's " + status.section()
                             + " settings: " + status.problem())
                     .forEach(text -> found.add(ConditionType.SETTINGS_NOT_APPLIED.of(name, text)));
+            if (GatewaySections.hasLostSignIn(view, gateway)) {
+                found.add(ConditionType.NO_SIGN_IN_METHOD.of(
+                        name,
+                        "gateway " + gateway.id() + " has no sign-in method, since its file no longer sets one; "
+                                + ADD_METHOD));
+            }
         }
         if (GatewaySections.lacksSignIn(view)) {
-            found.add(ConditionType.NO_SIGN_IN_METHOD.of("no sign-in method is enabled; set a directory or an identity"
-                    + " provider, or run 'usher site config set sign-in.host-accounts=true'"));
+            found.add(ConditionType.NO_SIGN_IN_METHOD.of("no sign-in method is enabled; " + ADD_METHOD));
         }
         found.addAll(SharedAddressStatus.of(view).conditions());
         return found;

@@ -77,6 +77,7 @@ class SharedAddressStatusTest {
                 new GatewayProfile("1", "0.0.0.0:443", List.of(), List.of(), Optional.of(status)),
                 GatewayState.UP,
                 LogTime.ZERO,
-                new LogTime(reportedSecond * 1_000));
+                new LogTime(reportedSecond * 1_000),
+                false);
     }
 }

@@ -46,7 +46,8 @@ final class GatewaySamples {
                     List.of(new SectionStatus("windows", true, "no route"))),
             GatewayState.STOPPED,
             new LogTime(2_000),
-            new LogTime(3_000));
+            new LogTime(3_000),
+            true);
 
     static final List<Command> COMMANDS = List.of(
             new RegisterGateway(GATEWAY.id(), withoutVirtualIp(GATEWAY.profile()), true),
