@@ -168,7 +168,9 @@ class AgentlessStories {
     @Test
     void userNameIsNoSecondFactor() {
         drain(shadow);
-        site.change("security update --second-factor=required", "security update --second-factor=off --enroll-until=always --yes");
+        site.change(
+                "security update --second-factor=required",
+                "security update --second-factor=off --enroll-until=always --yes");
         lab.connect(ALICE, gatewayMachine.gateway(), 0).awaitEnd(LIMIT);
         assertThat(gatewayMachine.log("gateway.out")).content().contains("reason=second_factor_required user='alice'");
         site.change(
