@@ -1,6 +1,7 @@
 package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.ProviderAccount;
 import io.usher.core.model.security.SignInClaims;
@@ -77,6 +78,11 @@ public record CreateSignIn(
                 account,
                 passwordChanged,
                 expiredSha256);
+    }
+
+    @Override
+    public FeatureLevel needs() {
+        return claims.groupsUnknown() ? FeatureLevel.UNKNOWN_DENIES : FeatureLevel.FIRST;
     }
 
     @Override

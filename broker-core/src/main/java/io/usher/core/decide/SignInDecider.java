@@ -248,7 +248,7 @@ final class SignInDecider {
     }
 
     private SignIn confirmed(SignIn signIn, SignInStatus status, UpdateSignIn command) {
-        SignInClaims present = signIn.claims().withGroups(command.groups());
+        SignInClaims present = signIn.claims().withGroups(command.groups(), command.groupsUnknown());
         if (!present.equals(signIn.claims())) {
             learnGroups(present);
         }
@@ -291,7 +291,9 @@ final class SignInDecider {
                 claims.host());
         UserRecords<KnownGroups> table = security.knownGroups();
         displaced(table, table.of(known.user()), known).forEach(id -> events.add(new GroupsForgotten(id)));
-        if (!known.groups().isEmpty()) {
+        // A record without groups tells a user who has none from one whose groups are unknown.
+        if (!known.groups().isEmpty()
+                || (claims.areGroupsKnown() && view.featureLevel().covers(FeatureLevel.UNKNOWN_DENIES))) {
             events.add(new GroupsLearned(known));
         }
     }

@@ -3,13 +3,22 @@ package io.usher.node.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
+import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.RaiseFeatureLevel;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.security.SignInClaims;
+import io.usher.core.model.security.SignInMethod;
+import io.usher.core.model.security.UserName;
+import io.usher.node.api.security.SecurityWarnings;
+import io.usher.node.condition.Condition;
+import io.usher.node.condition.ConditionType;
+import io.usher.node.wire.SignInToken;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -101,6 +110,57 @@ class StricterRulesTest {
         assertThat(usher("export")).containsOnlyOnce("files-from-host");
         assertThat(attempt("resource update writer --pool lab").err())
                 .contains("allows transfers that were blocked in: desktop");
+    }
+
+    @Test
+    void theUpgradeNamesARuleThatRefusesMoreAndItsPeople() {
+        usher("resource update desktop --rule", "no-guests: deny; group=guests");
+        usher("resource update render --default-rule deny --rule", "staff: allow; group=staff");
+        usher("resource update writer --rule", "most: allow; not client-name=kiosk*");
+        signIn("otto", SignInMethod.OPENID_CONNECT);
+        signIn("dirk", SignInMethod.DIRECTORY);
+
+        upgrade();
+
+        assertThat(changes())
+                .satisfiesExactly(
+                        text -> assertThat(text)
+                                .contains("rule no-guests of resource desktop also refuses users whose groups")
+                                .contains("alice", "otto", "'usher apply'")
+                                .doesNotContain("dirk"),
+                        text -> assertThat(text)
+                                .contains("rule most of resource writer also refuses users whose client"));
+        usher("site config unset upgrade.review");
+        assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void theUpgradeNamesAResourceThatGetsTheBlockOfItsPool() {
+        usher("resource update writer --block-transfer files-from-host");
+        usher("assign --user zoe desktop");
+
+        upgrade();
+
+        assertThat(changes())
+                .singleElement()
+                .asString()
+                .contains("resource desktop also blocks", "'usher resource update writer --pool POOL'");
+        usher("pool create vault");
+        usher("resource update writer --pool vault --yes");
+        assertThat(changes()).isEmpty();
+    }
+
+    private void signIn(String user, SignInMethod method) {
+        broker.commit(new CreateSignIn(
+                SignInToken.sha256(user),
+                new SignInClaims(new UserName(user), List.of(), method, "", List.of(), List.of())));
+    }
+
+    private List<String> changes() {
+        return SecurityWarnings.of(broker.view()).stream()
+                .filter(condition -> condition.type() == ConditionType.ACCESS_CHANGED)
+                .map(Condition::text)
+                .toList();
     }
 
     private void upgrade() {

@@ -25,12 +25,21 @@ public record AccessChange(Kind kind, String subject, String detail) {
         DOMAIN,
         /** The user in the subject loses the role in the detail. */
         ROLE_OF_USER,
+        /** The rule in the subject refuses users whose groups are unknown, of whom the detail names some. */
+        UNKNOWN_GROUPS,
+        /** The same for users whose client's name or operating system is unknown. */
+        UNKNOWN_CLIENT,
+        /**
+         * The resource in the subject gets the blocked transfers of that in the detail, with which it shares a pool.
+         */
+        POOL_BLOCK,
         /** The identity in the subject is an auditor, and loses the sign-ins and decisions. */
         AUDITOR
     }
 
     /** How the site's configuration names it. */
     String id() {
-        return (kind.name() + " " + subject + " " + (kind == Kind.DOMAIN ? "" : detail)).strip();
+        boolean hasExamples = kind == Kind.DOMAIN || kind == Kind.UNKNOWN_GROUPS || kind == Kind.UNKNOWN_CLIENT;
+        return (kind.name() + " " + subject + " " + (hasExamples ? "" : detail)).strip();
     }
 }

@@ -69,6 +69,7 @@ public final class AccessChanges {
             case ENROLLMENT -> settings.secondFactor().enrollUntil().isEmpty();
             case ROLE_OF_GROUP, RULE_OF_GROUP -> settings.groupsFollowDomains();
             case DOMAIN, ROLE_OF_USER -> true;
+            case UNKNOWN_GROUPS, UNKNOWN_CLIENT, POOL_BLOCK -> true;
             case AUDITOR -> !settings.restrictAuditors();
         };
     }
@@ -88,6 +89,8 @@ public final class AccessChanges {
                 new LostGroupMatches(view, site).find().filter(change -> change.kind() == kind);
             case DOMAIN -> new SeparatedUsers(view, site).domains();
             case ROLE_OF_USER -> new SeparatedUsers(view, site).roles();
+            case UNKNOWN_GROUPS, UNKNOWN_CLIENT -> new StricterRules(view).rules(kind);
+            case POOL_BLOCK -> new StricterRules(view).blocks();
             case AUDITOR -> auditors().map(identity -> new AccessChange(kind, identity, ""));
         };
     }

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * @param host for {@link SignInMethod#HOST_ACCOUNT}: the host that accepted the password; empty if the portal is too
  *     old to say
  * @param passwordExpired whether the sign-in serves only to show a second factor before the password is changed
+ * @param groupsUnknown whether the provider sent no claim about groups; never with groups
  */
 public record SignInClaims(
         UserName user,
@@ -26,7 +27,8 @@ public record SignInClaims(
         List<String> callerNames,
         List<String> certificates,
         @AddedLater(level = 4) Optional<HostId> host,
-        @AddedLater(level = 5) boolean passwordExpired) {
+        @AddedLater(level = 5) boolean passwordExpired,
+        @AddedLater(level = 7) boolean groupsUnknown) {
 
     private static final Pattern SALT = Pattern.compile("([0-9a-f]{32})?");
 
@@ -41,9 +43,25 @@ public record SignInClaims(
             throw new IllegalArgumentException(
                     "caller names are required for a caller sign-in and not allowed otherwise");
         }
+        if (groupsUnknown && !groups.isEmpty()) {
+            throw new IllegalArgumentException("groups must be empty if they are unknown");
+        }
         if (host.isPresent() && method != SignInMethod.HOST_ACCOUNT) {
             throw new IllegalArgumentException("only a sign-in with a host account has a host");
         }
+    }
+
+    /** Claims of a person whose groups are known. */
+    public SignInClaims(
+            UserName user,
+            List<GroupName> groups,
+            SignInMethod method,
+            String salt,
+            List<String> callerNames,
+            List<String> certificates,
+            Optional<HostId> host,
+            boolean passwordExpired) {
+        this(user, groups, method, salt, callerNames, certificates, host, passwordExpired, false);
     }
 
     /** Claims of a person whose password, if any, is valid. */
@@ -70,12 +88,18 @@ public record SignInClaims(
     }
 
     /** The same person with other groups. */
-    public SignInClaims withGroups(List<GroupName> present) {
-        return new SignInClaims(user, present, method, salt, callerNames, certificates, host, passwordExpired);
+    public SignInClaims withGroups(List<GroupName> present, boolean areUnknown) {
+        return new SignInClaims(
+                user, present, method, salt, callerNames, certificates, host, passwordExpired, areUnknown);
+    }
+
+    /** A certificate cannot say that its holder has no groups. */
+    public boolean areGroupsKnown() {
+        return !groupsUnknown && (method != SignInMethod.CALLER || !groups.isEmpty());
     }
 
     /** The same person with a password that has to be changed. */
     public SignInClaims withExpiredPassword() {
-        return new SignInClaims(user, groups, method, salt, callerNames, certificates, host, true);
+        return new SignInClaims(user, groups, method, salt, callerNames, certificates, host, true, groupsUnknown);
     }
 }

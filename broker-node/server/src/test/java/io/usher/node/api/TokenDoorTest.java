@@ -13,6 +13,7 @@ import com.nimbusds.jwt.SignedJWT;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptors;
+import io.grpc.Context;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -23,10 +24,13 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.security.IdentityPattern;
+import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.Role;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.model.security.RoleTable;
 import io.usher.node.api.access.Authorization;
+import io.usher.node.api.access.BearerToken;
+import io.usher.node.api.access.ClientScope;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.server.ApiServer;
 import io.usher.node.api.server.ApiServerSettings;
@@ -41,6 +45,7 @@ import io.usher.node.pki.Purpose;
 import io.usher.node.pki.RevocationList;
 import io.usher.node.tls.TrustSource;
 import io.usher.node.web.OutboundProxy;
+import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.ListPoolsRequest;
 import io.usher.proto.v1.ListPoolsResponse;
 import io.usher.proto.v1.PoolServiceGrpc;
@@ -57,6 +62,7 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -123,6 +129,26 @@ class TokenDoorTest {
         Errors denied = Errors.of(() -> listPools(channel, issuer.token("alice", "guests")));
         assertThat(denied.code()).isEqualTo(Code.PERMISSION_DENIED);
         assertThat(denied.message()).contains("oidc:alice");
+    }
+
+    @Test
+    void aTokenWithoutTheClaimLeavesTheGroupsUnknown() throws Exception {
+        for (boolean hasClaim : List.of(true, false)) {
+            String token =
+                    issuer.token(issuer.key(), "alice", claims -> claims.claim("groups", hasClaim ? List.of() : null));
+            Caller client = new Caller(BearerToken.identity(tokens.holder(token)), Set.of(Role.CLIENT), "");
+            // The client's own word does not count.
+            var asked = AssignSessionRequest.newBuilder()
+                    .setUser("alice")
+                    .setGroupsUnknown(hasClaim)
+                    .build();
+
+            AssignSessionRequest scoped = Context.current()
+                    .withValue(Caller.KEY, client)
+                    .call(() -> ClientScope.of(asked, NameForm.TO_THE_LETTER));
+
+            assertThat(scoped.getGroupsUnknown()).isEqualTo(!hasClaim);
+        }
     }
 
     @Test

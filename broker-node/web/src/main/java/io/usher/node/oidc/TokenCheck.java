@@ -170,7 +170,12 @@ final class TokenCheck {
                     .toList();
             Instant said = claims.getExpirationTime().toInstant();
             return new TokenHolder(
-                    user, subject(claims), groups, said.plusSeconds(CLOCK_SKEW_SECONDS), factorClaims(claims));
+                    user,
+                    subject(claims),
+                    groups,
+                    GroupsClaim.find(claims, settings.groupsClaim()) == null,
+                    said.plusSeconds(CLOCK_SKEW_SECONDS),
+                    factorClaims(claims));
         } catch (ParseException e) {
             throw new TokenException("expected a string in the token's claim " + settings.userClaim(), false);
         }

@@ -36,6 +36,6 @@ public final class BearerToken {
                         holder.groups().stream().map(group -> "oidc-group:" + group))
                 .flatMap(each -> each)
                 .toList();
-        return new Identity(names, holder.user(), List.of(), holder.groups());
+        return new Identity(names, holder.user(), List.of(), holder.groups(), holder.groupsUnknown());
     }
 }

@@ -32,6 +32,7 @@ public final class ClientScope {
         return request.toBuilder()
                 .clearGroups()
                 .addAllGroups(caller.identity().groups())
+                .setGroupsUnknown(caller.identity().groupsUnknown())
                 .clearClientAddress()
                 .clearGateway()
                 .clearUseKnownGroups()
@@ -52,6 +53,7 @@ public final class ClientScope {
         return request.toBuilder()
                 .clearGroups()
                 .addAllGroups(caller.identity().groups())
+                .setGroupsUnknown(caller.identity().groupsUnknown())
                 .clearClientAddress()
                 .clearGateway()
                 .build();

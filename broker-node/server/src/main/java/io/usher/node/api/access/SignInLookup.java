@@ -152,6 +152,6 @@ public final class SignInLookup {
         List<String> names = claims.method() == SignInMethod.CALLER
                 ? claims.callerNames()
                 : AccountNames.of(latest.orElseThrow(), claims.user().value(), claims.groups());
-        return new Identity(names, claims.user().value(), List.of(), groups);
+        return new Identity(names, claims.user().value(), List.of(), groups, !claims.areGroupsKnown());
     }
 }

@@ -9,8 +9,10 @@ import java.util.List;
  * @param user the user that a client asks for; empty for none
  * @param hosts the hosts that an agent may speak for
  * @param groups the user's groups, as the issuer reports them
+ * @param groupsUnknown whether the issuer has said nothing about groups, not even that there are none
  */
-public record Identity(List<String> names, String user, List<String> hosts, List<String> groups) {
+public record Identity(
+        List<String> names, String user, List<String> hosts, List<String> groups, boolean groupsUnknown) {
 
     /** No identity. */
     public static final Identity NONE = new Identity(List.of(), "", List.of(), List.of());
@@ -27,6 +29,11 @@ public record Identity(List<String> names, String user, List<String> hosts, List
         names = List.copyOf(names);
         hosts = List.copyOf(hosts);
         groups = List.copyOf(groups);
+    }
+
+    /** An identity whose issuer, like that of a certificate, has no way to say that there are no groups. */
+    public Identity(List<String> names, String user, List<String> hosts, List<String> groups) {
+        this(names, user, hosts, groups, groups.isEmpty());
     }
 
     /** Whether it is an administrator because of where it calls from, with no certificate and no entry in a table. */

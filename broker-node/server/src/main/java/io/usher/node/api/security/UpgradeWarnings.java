@@ -62,6 +62,8 @@ final class UpgradeWarnings {
                 "with the upgrade, the user " + subject + " loses the role " + role
                         + ", which is granted to a name without that domain; if the user should have it, run"
                         + " 'usher role grant " + role + " " + quoted("user:" + subject) + "'";
+            case UNKNOWN_GROUPS, UNKNOWN_CLIENT -> unknown(change);
+            case POOL_BLOCK -> blocked(change);
             case AUDITOR ->
                 "with the upgrade, the auditor " + subject + " can no longer read sign-ins and decisions; if that is"
                         + " needed, run 'usher role grant reporter " + quoted(subject)
@@ -86,6 +88,24 @@ final class UpgradeWarnings {
                         : "in " + domains.own())
                 + "; if those are the same people, run 'usher site config set site.user-domains=keep site.domain-aliases="
                 + aliases + "'";
+    }
+
+    private static String unknown(AccessChange change) {
+        boolean isOfGroups = change.kind() == AccessChange.Kind.UNKNOWN_GROUPS;
+        return "with the upgrade, rule " + change.subject() + " also refuses users whose "
+                + (isOfGroups ? "groups are unknown" : "client does not tell the name or operating system in the rule")
+                + (change.detail().isEmpty() ? "" : ", such as " + change.detail())
+                + (isOfGroups
+                        ? "; users of RDP clients need a recent portal sign-in, and tokens the groups claim"
+                        : "; browsers tell only the system without its version, and RDP clients nothing")
+                + "; to admit someone anyway, put a rule such as 'known: allow; user=NAME' before it with"
+                + " 'usher export' and 'usher apply'";
+    }
+
+    private static String blocked(AccessChange change) {
+        return "with the upgrade, resource " + change.subject() + " also blocks the transfers that " + change.detail()
+                + " blocks in the same pool, and opens only in a browser tab; to avoid that, run 'usher resource update "
+                + change.detail() + " --pool POOL' with a pool of its own";
     }
 
     /** For a shell. Users can name groups, so a name must not be able to add to the command. */
