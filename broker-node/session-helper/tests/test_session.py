@@ -4,8 +4,9 @@ import os
 import signal
 import socket
 from pathlib import Path
+from xml.etree import ElementTree
 
-from harness import TIMEOUT, HelperTest, until
+from harness import FOLDER, TIMEOUT, HelperTest, until
 
 
 def terminal(name):
@@ -101,6 +102,20 @@ class ApplicationSessionTest(HelperTest):
 
 
 class DesktopSessionTest(HelperTest):
+    def test_the_lock_command_of_xfce_disconnects_and_is_reported_to_every_agent(self):
+        settings = ElementTree.parse(FOLDER / "xdg/xfce4/xfconf/xfce-perchannel-xml/xfce4-session.xml")
+        self.env["COMMAND"] = settings.find(".//*[@name='LockCommand']").get("value")
+        self.script("xrdp-dis", "echo yes >disconnected")
+        self.env["PATH"] = f"{self.home}:{self.env['PATH']}"
+        self.set_desktop(self.script("desktop", "$COMMAND; exec openbox"))
+        self.assertNotIn("millisSinceLock", self.start())
+        self.send(type="desktop", launch="1", resource="desktop")
+        self.read("disconnected")
+
+        self.stop_agent()
+        self.listen()
+        self.assertGreater(self.accept()["millisSinceLock"], 0)
+
     def test_the_desktop_keeps_applications_and_passes_its_environment_on(self):
         (self.home / ".profile").write_text('export LOADED="x$LOADED"\n')
         # It has no window manager for longer than an application may be without a window.

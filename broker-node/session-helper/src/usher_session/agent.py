@@ -19,7 +19,7 @@ class Agent:
         self._events = events
         self._on_request = on_request
         self._connection: Optional[socket.socket] = None
-        self._last_sent = b""
+        self._last_sent: Optional[State] = None
         self._closed = False
         # None while connected.
         self.absent_since: Optional[float] = time.monotonic()
@@ -29,10 +29,10 @@ class Agent:
 
     def report(self, state: State) -> None:
         """Sends the state unless this connection already has it. Never blocks."""
-        line = encode_state(state)
-        if self._connection is None or line == self._last_sent:
+        if self._connection is None or state == self._last_sent:
             return
-        self._last_sent = line
+        self._last_sent = state
+        line = encode_state(state)
         try:
             if self._connection.send(line, socket.MSG_DONTWAIT) == len(line):
                 return
@@ -54,7 +54,7 @@ class Agent:
 
     def _connected(self, connection: socket.socket) -> None:
         self._connection = connection
-        self._last_sent = b""
+        self._last_sent = None
         self.absent_since = None
 
     def _lost(self, connection: socket.socket) -> None:

@@ -10,6 +10,7 @@ from typing import Optional
 
 from . import FOLDER
 from .processes import COMMAND_TIMEOUT, Environment, output_of
+from .screen_lock import lock_command
 
 PROFILE_TIMEOUT = 15.0
 
@@ -62,7 +63,7 @@ class Environments:
     def for_desktop(self) -> Environment:
         """Without the profile, which the desktop's script loads itself, but on the bus of running applications."""
         folders = self._original.variables.get("XDG_CONFIG_DIRS") or "/etc/xdg"
-        defaults = {"XDG_CONFIG_DIRS": f"{FOLDER / 'xdg'}:{folders}"}
+        defaults = {"XDG_CONFIG_DIRS": f"{FOLDER / 'xdg'}:{folders}", **lock_command()}
         desktop = self._original.plus(self._bus_variables).plus(defaults).plus(mark(""))
         # The bus starts Xfce's settings daemon, and Xfce 4.18 does not pass the variable on by itself.
         _pass_to_bus(desktop, "XDG_CONFIG_DIRS")

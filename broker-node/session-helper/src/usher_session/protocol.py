@@ -2,6 +2,7 @@
 
 import json
 import re
+import time
 from dataclasses import dataclass
 from typing import Optional
 
@@ -45,6 +46,8 @@ class State:
     starting: list[str]
     running: list[str]
     failure: Optional[Failure]
+    # When the user last locked the screen, on the monotonic clock.
+    locked_at: Optional[float] = None
 
 
 def parse_request(line: bytes) -> Optional[Request]:
@@ -83,6 +86,8 @@ def encode_state(state: State) -> bytes:
         "running": state.running[:MAX_IDS],
         "failure": failure,
     }
+    if state.locked_at is not None:
+        fields["millisSinceLock"] = int((time.monotonic() - state.locked_at) * 1000)
     return json.dumps(fields, separators=(",", ":")).encode() + b"\n"
 
 

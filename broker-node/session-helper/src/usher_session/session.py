@@ -16,6 +16,7 @@ from .events import Callback, Events
 from .messages import Messages, language_of
 from .processes import Process
 from .protocol import MAX_IDS, Failure, Request, State
+from .screen_lock import ScreenLock
 from .tab import Tab
 from .workspace import Workspace
 
@@ -41,6 +42,7 @@ class Session:
         self._applications = Applications()
         self._messages = Messages(self._events)
         self._tab = Tab(self._display, lambda texts: self._events.post(partial(self._show_print_message, texts)))
+        self._screen_lock = ScreenLock(self._events, self._report)
         self._launches: deque[str] = deque(maxlen=MAX_REMEMBERED_LAUNCHES)
         self._handled: Optional[str] = None
         self._failure: Optional[Failure] = None
@@ -58,6 +60,7 @@ class Session:
         try:
             for number in _END_SIGNALS:
                 signal.signal(number, _on_signal)
+            self._screen_lock.start()
             self._agent.start()
             self._tab.start()
             while True:
@@ -212,7 +215,8 @@ class Session:
     def _report(self) -> None:
         running = [*self._desktops, *self._applications.in_phase(Phase.RUNNING)]
         starting = self._applications.in_phase(Phase.STARTING)
-        self._agent.report(State(self._display, self._handled, starting, running, self._failure))
+        locked_at = self._screen_lock.locked_at
+        self._agent.report(State(self._display, self._handled, starting, running, self._failure, locked_at))
 
     def _end_if_empty(self, now: float) -> None:
         if not self._has_started or self._workspace.is_desktop() or self._applications.is_busy() or self._deferred:

@@ -9,6 +9,7 @@ import { chartsShowSitePoolAndHost, grantsAndChangesHaveNames, highLoadStandsOut
 import {
   aMenuWorksByKeyboardAndOutlastsARefresh, aPhoneCollapsesTheSidebar, thePreviousPageCannotBeClickedWhileTheNextLoads
 } from "./console-frame-steps.mjs";
+import { signOutWithoutGateway } from "./console-sign-out-steps.mjs";
 import { accept, act, confirm, dialog, fitsEverywhere, row, visit } from "./console-steps.mjs";
 import { Site } from "./site.mjs";
 
@@ -312,6 +313,7 @@ async function aPortalSignsInAndOut(page) {
     assert.equal(await row(page, "vera").getByText(name, { exact: true }).getAttribute("href"),
       `/shadow.html?session=${session.replace("sessions/", "")}&mode=${mode}`);
   }
+  await signOutWithoutGateway(page, () => page.goto(`${address}console/`));
   await button(page, "Sign out").click();
   await page.waitForURL("**/?bye");
   await page.goto(`${address}console/`, { waitUntil: "commit" });

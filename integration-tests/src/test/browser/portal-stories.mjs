@@ -12,6 +12,9 @@ import { awaitTerminal, desktopSize, run, type } from "./portal-desktop-steps.mj
 import { loseTheAddress, resizeWithoutBrokers } from "./portal-failover-steps.mjs";
 import { getHelp } from "./portal-help-steps.mjs";
 import { leaveIdle } from "./portal-idle-steps.mjs";
+import {
+  assertErased, awaitReturn, lockAndReturn, lockScreen, signOutWithoutGateway
+} from "./portal-leaving-steps.mjs";
 import { change, inChromium, killPrimary, play } from "./portal-lab.mjs";
 import { signIn, site, step, until, visit } from "./portal-steps.mjs";
 import { closeNotice, composeBetweenKeys, composeInTerminal } from "./portal-text-steps.mjs";
@@ -185,6 +188,7 @@ async function disconnects(browser) {
     await open(page);
     await assertSameDesktop(page, shell);
     await first.getByText("in another tab or on another device").waitFor();
+    await assertErased(first);
     assert.deepEqual(first.faults, []);
     await first.close();
   });
@@ -197,6 +201,8 @@ async function disconnects(browser) {
     await page.getByRole("button", { name: "Reconnect" }).click();
     await assertSameDesktop(page, shell);
   });
+  await lockAndReturn(browser, page);
+  await signOutWithoutGateway(page);
   await leaveIdle(page);
   await assertSameDesktop(page, shell);
   await step("she logs off on a host that is slow to report it, and gets no new desktop", async () => {
@@ -206,6 +212,7 @@ async function disconnects(browser) {
     await page.getByText("You were disconnected").waitFor();
     await page.unroute("**/api/launch-state", late);
     await page.getByText("You have been logged off from the desktop.").waitFor();
+    await assertErased(page);
     assert.deepEqual(await sessionsOf("alice"), []);
   });
 }
@@ -215,14 +222,21 @@ async function tileMenu(browser) {
   await helpHerself(page, portal);
 }
 
+// Returns what the portal has asked the provider to prompt for.
+async function signInAtProvider(page) {
+  await page.getByRole("link", { name: "Sign in with your organisation" }).click();
+  await page.locator("#username").fill("bob");
+  const prompt = new URL(page.url()).searchParams.get("prompt");
+  await page.locator("#password").fill(site.providerPassword);
+  await page.locator("#sign-in").click();
+  return prompt;
+}
+
 async function identityProvider(browser) {
   await step("bob signs in at the provider, is logged on with a one-time password, and has German keys", async () => {
     const page = await visit(browser, portal);
     await page.evaluate(() => localStorage.setItem("keyboard", "de"));
-    await page.getByRole("link", { name: "Sign in with your organisation" }).click();
-    await page.locator("#username").fill("bob");
-    await page.locator("#password").fill(site.providerPassword);
-    await page.locator("#sign-in").click();
+    await signInAtProvider(page);
     await open(page);
     await page.mouse.click(300, 260);
     await type(page, "touch yes");
@@ -231,6 +245,13 @@ async function identityProvider(browser) {
     // The terminal's encoding follows this machine's locale.
     const files = () => ["utf8", "latin1"].flatMap((encoding) => readdirSync(join(site.homes[0], "bob"), encoding));
     await until("he has typed a z and an accent", () => files().includes("zesé"));
+    // A sign-in that the provider's own session may have granted does not unlock.
+    await lockScreen(page);
+    await page.context().clearCookies();
+    assert.equal(await signInAtProvider(page), null);
+    await page.getByText("Your desktop is locked.").waitFor();
+    assert.equal(await signInAtProvider(page), "login");
+    await awaitReturn(page);
     const tiles = await page.context().newPage();
     await tiles.goto(portal);
     await tiles.getByRole("button", { name: "Sign out" }).click();

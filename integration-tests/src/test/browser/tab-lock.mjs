@@ -21,7 +21,11 @@ await withPage(async (page) => {
   const icon = "/desktop-icons/file-icons/show-removable";
   assert.equal(await inSession(user, `xfconf-query -c xfce4-desktop -p ${icon}`), "false");
   await inSession(user, "xflock4");
-  await page.getByRole("button", { name: "Reconnect" }).click();
+  await page.getByText("Your desktop is locked.").waitFor();
+  await page.locator("#name").fill(user);
+  await page.locator("#password").fill(password);
+  await page.keyboard.press("Enter");
+  await page.waitForURL("**/desktop.html?*");
   await page.locator("#curtain").waitFor({ state: "hidden" });
   assert.equal(await inSession(user, "grep -c light-locker .xsession-errors || true"), "0");
 }, { viewport: { width: 1100, height: 700 } });

@@ -99,15 +99,37 @@ class TunnelStories {
 
     @Test
     void aSignOutClosesTheTunnelAndKeepsTheDesktop() throws Exception {
-        DesktopClient window = open("signed-out", lab.downloadRdpFile(ALICE, lab.gateway()));
+        String file = lab.downloadRdpFile(ALICE, lab.gateway());
+        DesktopClient window = open("locked", file, "+auto-reconnect", "/auto-reconnect-max-retries:1");
         String session = site.awaitSession(ALICE, Session.State.STATE_ACTIVE).getName();
         String desktop = awaitDesktop();
+
+        lockScreen();
+        window.awaitEnd(LIMIT);
+        open("after-lock", file).awaitEnd(LIMIT);
+        assertThat(lab.gateway().log()).content().contains("is from before the screen lock");
+        site.awaitState(session, Session.State.STATE_DISCONNECTED);
+
+        window = open("signed-out", lab.downloadRdpFile(ALICE, lab.gateway()));
+        site.awaitState(session, Session.State.STATE_ACTIVE);
 
         new CommandLine(lab.cluster().endpoints()).run("sign-out", ALICE.name(), "--yes");
 
         window.awaitEnd(LIMIT);
         site.awaitState(session, Session.State.STATE_DISCONNECTED);
         assertThat(host.desktopOf(ALICE)).contains(desktop);
+    }
+
+    /** Runs the command that the session helper has given the desktop. */
+    private void lockScreen() {
+        String find = "cat /proc/[0-9]*/environ 2>/dev/null | tr '\\0' '\\n' | sed -n 's/^USHER_LOCK_COMMAND=//p'";
+        host.machine()
+                .run(
+                        "timeout",
+                        String.valueOf(LIMIT.toSeconds()),
+                        "sh",
+                        "-c",
+                        "until lock=$(" + find + " | tail -n 1); [ -n \"$lock\" ]; do sleep 0.1; done; $lock");
     }
 
     /** Returns the port of a relay that reads its route anew for each connection. */

@@ -242,7 +242,7 @@ public final class Agent implements AutoCloseable {
             case USER_NAMES -> presence.name(SiteNames.of(message.getUserNames()));
             case REGISTER_AGAIN -> registerAgain(message.getRegisterAgain());
             case QUESTION ->
-                link.ifPresent(to -> to.answerWith(parts.questions().answer(message.getQuestion(), presence)));
+                link.ifPresent(to -> to.answerWith(parts.questions().answer(message.getQuestion(), presence, helpers)));
             case MESSAGE_NOT_SET ->
                 LOG.warn("a broker sent a message that this agent does not know; upgrade the agent");
         }

@@ -58,13 +58,14 @@ public record AgentQuestions(
     }
 
     /** Called by the agent's loop, and does not block it. */
-    CompletionStage<Answer> answer(Question question, Presence presence) {
+    CompletionStage<Answer> answer(Question question, Presence presence, SessionHelpers helpers) {
         if (question.hasPrepareLogon()) {
             onPortalLogon.accept(question.getPrepareLogon().getSession());
             presence.expectPortalLogon(question.getPrepareLogon().getSession());
         }
         Optional<CompletionStage<Answer>> answer = switch (question.getQuestionCase()) {
             case APPLICATIONS -> applications.map(installed -> installed.answer(question));
+            case SCREEN_LOCK -> Optional.of(helpers.screenLock(question));
             case CHECK_HOST ->
                 checks.map(host -> host.report()
                         .thenApply(result -> Answer.newBuilder()

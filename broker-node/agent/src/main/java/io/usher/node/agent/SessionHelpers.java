@@ -15,8 +15,10 @@ import io.usher.node.agent.session.XDisplay;
 import io.usher.node.process.BootClock;
 import io.usher.node.ticket.Ticket;
 import io.usher.proto.v1.ConnectRequest;
+import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectRequest.InventoryEntry;
 import io.usher.proto.v1.ConnectResponse.InventoryTaken;
+import io.usher.proto.v1.ConnectResponse.Question;
 import io.usher.proto.v1.ConnectResponse.RedeemResult;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +42,9 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(3);
+    /** Helpers try every second to reach an agent that has restarted. */
+    private static final Duration HELPERS_RETURN = Duration.ofSeconds(3);
+
     private static final String NO_DOOR =
             "the agent has no RDP listener to receive tickets; set door.listen in its configuration";
 
@@ -52,6 +59,7 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
     private final Launches launches = new Launches(this);
     private final OwnerCheck owners = new OwnerCheck(this);
     private Optional<String> problem = Optional.empty();
+    private Duration helpersDue = Duration.ZERO;
     private boolean isPolling;
     private boolean isTracing;
     private boolean isTracingBroken;
@@ -98,6 +106,7 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
         }
         if (!isPolling) {
             isPolling = true;
+            helpersDue = clock.sinceBoot().plus(HELPERS_RETURN);
             poll();
         }
         return Optional.empty();
@@ -114,6 +123,10 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
 
     private void poll() {
         loop.later(this::poll, POLL_INTERVAL);
+        readHelpers();
+    }
+
+    private void readHelpers() {
         try {
             if (launches.poll(clock.sinceBoot())) {
                 wiring.changed().run();
@@ -122,6 +135,28 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
             LOG.warn("the socket for session helpers failed, and will be opened again", e);
             close();
         }
+    }
+
+    /** Answers when the user of a session last locked the screen. */
+    CompletionStage<Answer> screenLock(Question question) {
+        CompletableFuture<Answer> answer = new CompletableFuture<>();
+        answerScreenLock(question, answer);
+        return answer;
+    }
+
+    private void answerScreenLock(Question question, CompletableFuture<Answer> result) {
+        // The question can follow the lock sooner than the next poll.
+        readHelpers();
+        Duration now = clock.sinceBoot();
+        if (now.compareTo(helpersDue) < 0 && !launches.hasHelper(question.getScreenLock())) {
+            loop.later(() -> answerScreenLock(question, result), POLL_INTERVAL);
+            return;
+        }
+        Answer.Builder answer = Answer.newBuilder().setId(question.getId()).setOutcome(Answer.Outcome.OUTCOME_DONE);
+        launches.locked(question.getScreenLock())
+                .ifPresent(time ->
+                        answer.setLockAge(Durations.fromMillis(now.minus(time).toMillis())));
+        result.complete(answer.build());
     }
 
     /** Adds what the host can do to its registration. */

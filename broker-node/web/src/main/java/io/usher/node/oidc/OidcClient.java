@@ -20,12 +20,14 @@ import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.LogoutRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.Prompt;
 import io.usher.node.tls.TrustSource;
 import java.io.IOException;
 import java.net.ProxySelector;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,6 +77,7 @@ public final class OidcClient {
      * @param subject the claim {@code sub}, which is unique within {@link #provider}
      * @param idToken for {@link #signOut}
      * @param refreshToken for {@link #refresh}; empty if the provider issued none
+     * @param authenticationAge how long ago the person gave the provider their credentials; empty if unknown
      */
     public record SignedIn(
             String name,
@@ -83,7 +86,8 @@ public final class OidcClient {
             List<String> groups,
             String idToken,
             String refreshToken,
-            List<String> factorClaims) {
+            List<String> factorClaims,
+            Optional<Duration> authenticationAge) {
         public SignedIn {
             groups = List.copyOf(groups);
         }
@@ -91,17 +95,6 @@ public final class OidcClient {
         @Override
         public String toString() {
             return name;
-        }
-    }
-
-    /** The secrets of one sign-in. */
-    private record Pending(State state, Nonce nonce, CodeVerifier verifier) {
-        static Pending parse(String text) throws TokenException {
-            if (!text.matches("[\\w-]{43}(\\.[\\w-]{43}){2}")) {
-                throw refused("this browser has no sign-in in progress, or it has expired");
-            }
-            String[] parts = text.split("\\.", -1);
-            return new Pending(new State(parts[0]), new Nonce(parts[1]), new CodeVerifier(parts[2]));
         }
     }
 
@@ -164,10 +157,11 @@ public final class OidcClient {
      * Begins a sign-in.
      *
      * @param redirect where the provider sends the browser back to
+     * @param mustAuthenticate whether the provider has to ask for credentials even if it has a session
      * @throws TokenException a temporary one, when the provider cannot be asked
      */
-    public Start begin(URI redirect) throws TokenException {
-        Pending pending = new Pending(new State(), new Nonce(), new CodeVerifier());
+    public Start begin(URI redirect, boolean mustAuthenticate) throws TokenException {
+        Pending pending = new Pending(new State(), new Nonce(), new CodeVerifier(), mustAuthenticate);
         Scope scope = Scope.parse("openid " + String.join(" ", settings.scopes()));
         // Without it most providers issue no refresh token, and a disabled account would stay signed in.
         if (asking(provider::document).get("scopes_supported") instanceof List<?> supported
@@ -181,10 +175,11 @@ public final class OidcClient {
                 .nonce(pending.nonce())
                 .codeChallenge(pending.verifier(), CodeChallengeMethod.S256);
         settings.extraParameters().forEach(request::customParameter);
-        return new Start(
-                request.build().toURI(),
-                pending.state() + "." + pending.nonce() + "."
-                        + pending.verifier().getValue());
+        if (mustAuthenticate) {
+            // Only max_age obliges the provider to report auth_time.
+            request.prompt(new Prompt(Prompt.Type.LOGIN)).maxAge(0);
+        }
+        return new Start(request.build().toURI(), pending.text());
     }
 
     /**
@@ -226,8 +221,24 @@ public final class OidcClient {
                     holder.groups().stream().distinct().toList(),
                     idToken,
                     refreshToken(tokens).orElse(""),
-                    holder.factorClaims());
+                    holder.factorClaims(),
+                    authenticationAge(claims, begun));
         });
+    }
+
+    /**
+     * The browser can remove the request for credentials from the address, so only the token proves them. A provider
+     * that never reports the time is taken at its word, or its users could not return to a locked desktop.
+     */
+    private Optional<Duration> authenticationAge(JWTClaimsSet claims, Pending begun)
+            throws IOException, InterruptedException, ParseException {
+        if (claims.getClaim("auth_time") instanceof Number seconds && claims.getIssueTime() != null) {
+            long issued = claims.getIssueTime().toInstant().getEpochSecond();
+            return Optional.of(Duration.ofSeconds(issued - Math.clamp(seconds.longValue(), 0, issued)));
+        }
+        boolean reportsTime = provider.document().get("claims_supported") instanceof List<?> supported
+                && supported.contains("auth_time");
+        return begun.mustAuthenticate() && !reportsTime ? Optional.of(Duration.ZERO) : Optional.empty();
     }
 
     /**

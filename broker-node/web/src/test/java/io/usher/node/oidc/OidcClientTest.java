@@ -18,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -97,7 +98,7 @@ class OidcClientTest {
     }
 
     private SignedIn signIn() throws Exception {
-        Start start = gateway.begin(BACK);
+        Start start = gateway.begin(BACK, false);
         return gateway.finish(BACK, start.pending(), logIn(start));
     }
 
@@ -111,7 +112,7 @@ class OidcClientTest {
 
     @Test
     void oneGatewayFinishesWhatAnotherBeganAndThePersonSignsOutAgain() throws Exception {
-        Start start = gateway.begin(BACK);
+        Start start = gateway.begin(BACK, false);
 
         SignedIn vera = anotherGateway().finish(BACK, start.pending(), logIn(start));
 
@@ -124,6 +125,22 @@ class OidcClientTest {
                 .containsEntry("post_logout_redirect_uri", BACK.toString());
         browser.send(HttpRequest.newBuilder(out).build(), HttpResponse.BodyHandlers.discarding());
         assertThat(provider.signOuts()).isOne();
+    }
+
+    @Test
+    void onlyARequestForCredentialsOrTheTokenSaysWhenThePersonAuthenticated() throws Exception {
+        assertThat(gateway.begin(BACK, false).location()).hasNoParameter("prompt");
+        assertThat(signIn().authenticationAge()).isEmpty();
+
+        Start start = gateway.begin(BACK, true);
+        assertThat(start.location()).hasParameter("prompt", "login").hasParameter("max_age", "0");
+        assertThat(gateway.finish(BACK, start.pending(), logIn(start)).authenticationAge())
+                .contains(Duration.ZERO);
+
+        provider.changeIdTokens(claims -> claims.claim(
+                "auth_time", claims.build().getIssueTime().toInstant().getEpochSecond() - 3_600));
+        assertThat(gateway.finish(BACK, start.pending(), logIn(start)).authenticationAge())
+                .contains(Duration.ofHours(1));
     }
 
     @Test
@@ -165,8 +182,8 @@ class OidcClientTest {
 
     @Test
     void anAnswerCountsOnceAndOnlyInTheBrowserThatBegan() throws Exception {
-        Start start = gateway.begin(BACK);
-        Start other = gateway.begin(BACK);
+        Start start = gateway.begin(BACK, false);
+        Start other = gateway.begin(BACK, false);
         Map<String, String> answer = logIn(start);
         Map<String, String> swapped = logIn(other);
         swapped.put("code", logIn(start).get("code"));
@@ -180,7 +197,7 @@ class OidcClientTest {
 
     @Test
     void tellsWhyTheProviderRefusedInOneLineWithoutSecrets() throws Exception {
-        Start start = gateway.begin(BACK);
+        Start start = gateway.begin(BACK, false);
         Map<String, String> answer = logIn(start);
         answer.putAll(Map.of("error", "access_denied", "error_description", "not\nassigned"));
         assertThatThrownBy(() -> gateway.finish(BACK, start.pending(), answer))
@@ -244,7 +261,7 @@ class OidcClientTest {
 
     @Test
     void anEmptyCodeIsRefused() throws Exception {
-        Start start = gateway.begin(BACK);
+        Start start = gateway.begin(BACK, false);
         Map<String, String> answer = logIn(start);
         answer.put("code", "");
 
@@ -265,11 +282,12 @@ class OidcClientTest {
 
     @Test
     void asksForOfflineAccessWhereTheProviderListsIt() throws Exception {
-        assertThat(gateway.begin(BACK).location()).hasParameter("scope", "openid profile");
+        assertThat(gateway.begin(BACK, false).location()).hasParameter("scope", "openid profile");
 
         provider.listScopes("openid", "offline_access");
 
-        assertThat(anotherGateway().begin(BACK).location()).hasParameter("scope", "openid profile offline_access");
+        assertThat(anotherGateway().begin(BACK, false).location())
+                .hasParameter("scope", "openid profile offline_access");
     }
 
     @Test
@@ -354,7 +372,7 @@ class OidcClientTest {
         provider.close();
         OidcClient started = anotherGateway();
 
-        assertThatThrownBy(() -> started.begin(BACK))
+        assertThatThrownBy(() -> started.begin(BACK, false))
                 .isInstanceOfSatisfying(
                         TokenException.class, e -> assertThat(e.isTemporary()).isTrue())
                 .hasMessageContaining("cannot be reached");

@@ -27,6 +27,7 @@ final class HelperConnection {
     private byte[] partial = new byte[0];
 
     private Optional<HelperState> state = Optional.empty();
+    private Optional<Duration> locked = Optional.empty();
 
     /**
      * Creates a connection on a non-blocking channel.
@@ -58,12 +59,17 @@ final class HelperConnection {
         return state;
     }
 
+    /** Returns when the user last locked the screen, as time since boot. */
+    Optional<Duration> locked() {
+        return locked;
+    }
+
     boolean isOpen() {
         return channel.isOpen();
     }
 
     /** Reads what has arrived, up to the size of the buffer. */
-    void read(ByteBuffer buffer) {
+    void read(ByteBuffer buffer, Duration now) {
         try {
             if (channel.read(buffer.clear().put(partial)) < 0) {
                 close();
@@ -72,7 +78,7 @@ final class HelperConnection {
             int start = 0;
             for (int end = 0; end < buffer.position(); end++) {
                 if (buffer.get(end) == '\n') {
-                    state = HelperProtocol.parse(copy(buffer, start, end)).or(() -> state);
+                    HelperProtocol.parse(copy(buffer, start, end)).ifPresent(reported -> take(reported, now));
                     start = end + 1;
                 }
             }
@@ -83,6 +89,11 @@ final class HelperConnection {
         } catch (IOException e) {
             fail(e);
         }
+    }
+
+    private void take(HelperState reported, Duration now) {
+        state = Optional.of(reported);
+        locked = reported.lockAge().map(now::minus);
     }
 
     private static byte[] copy(ByteBuffer buffer, int start, int end) {

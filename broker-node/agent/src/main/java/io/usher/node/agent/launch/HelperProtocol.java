@@ -8,6 +8,7 @@ import io.usher.core.model.resource.ResourceId;
 import io.usher.proto.v1.ConnectRequest.FailedLaunch;
 import io.usher.proto.v1.Launch;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,9 @@ final class HelperProtocol {
     static final int MAX_RESOURCES = 128;
 
     private static final int MAX_ERROR_LENGTH = 256;
+    /** Longer than any session, and short enough for a timestamp. */
+    private static final Duration MAX_LOCK_AGE = Duration.ofDays(3_650);
+
     private static final String RESOURCES = "resources/";
     /** Control characters and halves of surrogate pairs, which brokers refuse. */
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cs}]");
@@ -81,7 +85,10 @@ final class HelperProtocol {
                 Optional.ofNullable(message.path("handled").textValue()),
                 resources(message.path("starting")),
                 resources(message.path("running")),
-                Optional.of(message.path("failure")).filter(JsonNode::isObject).map(HelperProtocol::failure));
+                Optional.of(message.path("failure")).filter(JsonNode::isObject).map(HelperProtocol::failure),
+                Optional.of(message.path("millisSinceLock"))
+                        .filter(JsonNode::isIntegralNumber)
+                        .map(millis -> Duration.ofMillis(Math.clamp(millis.longValue(), 0, MAX_LOCK_AGE.toMillis()))));
     }
 
     private static List<String> resources(JsonNode ids) {

@@ -108,7 +108,7 @@ final class HelperSocket implements Closeable {
         for (Accepted next : arrived) {
             add(next, now);
         }
-        int read = selector.selectNow(key -> ((HelperConnection) key.attachment()).read(buffer));
+        int read = selector.selectNow(key -> ((HelperConnection) key.attachment()).read(buffer, now));
         connections.removeIf(connection -> !connection.isOpen());
         return read > 0;
     }

@@ -1,6 +1,7 @@
 package io.usher.node.agent.launch;
 
 import io.usher.proto.v1.ConnectRequest.FailedLaunch;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,10 +13,12 @@ import java.util.Optional;
  * @param starting resources/{resource} that have no window yet
  * @param running resources/{resource} that run
  * @param failure the latest application that could not be started
+ * @param lockAge the time from the latest lock of the screen to this report
  */
 record HelperState(
         int display,
         Optional<String> handled,
         List<String> starting,
         List<String> running,
-        Optional<FailedLaunch> failure) {}
+        Optional<FailedLaunch> failure,
+        Optional<Duration> lockAge) {}

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Matches admitted tickets with the X servers of their sessions and with the helpers running there. Never blocks. Used
@@ -182,6 +183,22 @@ public final class Launches implements Closeable {
         if (!mayGetLaunch && !isAnyHeld) {
             session.finishStart(isDesktopPublished);
         }
+    }
+
+    /** Whether the helper of sessions/{session} is connected, and has reported. */
+    public boolean hasHelper(String session) {
+        return launchesOf(session).anyMatch(SessionLaunches::hasHelper);
+    }
+
+    /** Returns when the user of sessions/{session} last locked the screen, as time since boot. */
+    public Optional<Duration> locked(String session) {
+        return launchesOf(session).flatMap(found -> found.locked().stream()).max(Comparator.naturalOrder());
+    }
+
+    private Stream<SessionLaunches> launchesOf(String session) {
+        return host.entries().stream()
+                .filter(entry -> entry.getSession().equals(session))
+                .flatMap(entry -> Stream.ofNullable(sessions.get(entry.getKey())));
     }
 
     /** Adds what runs in a session, and what could not be started, to its entry in an inventory. */

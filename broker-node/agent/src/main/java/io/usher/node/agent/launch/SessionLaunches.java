@@ -25,6 +25,7 @@ final class SessionLaunches {
     private final Launches.Host host;
     private Optional<HelperConnection> helper = Optional.empty();
     private Optional<FailedLaunch> failure = Optional.empty();
+    private Optional<Duration> locked = Optional.empty();
     private boolean hasOpened;
     private boolean wasReconnected;
 
@@ -37,6 +38,7 @@ final class SessionLaunches {
     /** Sets the connection of the helper, which has reported its state. */
     void connect(Optional<HelperConnection> connection) {
         helper = connection;
+        locked = helper.flatMap(HelperConnection::locked).or(() -> locked);
         state().ifPresent(state -> {
             hasOpened |= !state.starting().isEmpty() || !state.running().isEmpty();
             if (state.failure().isPresent() && !state.failure().equals(failure)) {
@@ -44,6 +46,15 @@ final class SessionLaunches {
                 failure = state.failure();
             }
         });
+    }
+
+    boolean hasHelper() {
+        return helper.isPresent();
+    }
+
+    /** Returns when the user last locked the screen, as time since boot, even while the helper is away. */
+    Optional<Duration> locked() {
+        return locked;
     }
 
     private Optional<HelperState> state() {

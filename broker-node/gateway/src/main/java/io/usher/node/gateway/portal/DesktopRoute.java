@@ -40,6 +40,7 @@ record DesktopRoute(
         SiteClient brokers,
         LogonReports reports,
         SignInCookies cookies,
+        ScreenLocks locks,
         HostConnector connector,
         ListenerProbes probes,
         Replies replies,
@@ -95,6 +96,7 @@ record DesktopRoute(
             }
             return Future.succeededFuture(token)
                     .map(text -> Launch.open(visitor, text))
+                    .compose(this::requireUnlocked)
                     .compose(this::prepare)
                     .recover(cause -> {
                         if (DeadServerInterceptor.isDeadServer(Status.fromThrowable(cause))
@@ -106,6 +108,12 @@ record DesktopRoute(
                         return Future.failedFuture(
                                 new RelayException(refusal.reason(), String.valueOf(refusal.getMessage())));
                     });
+        }
+
+        private Future<Launch> requireUnlocked(Launch launch) {
+            return exchange.after(route.locks().signOutIfLocked(visitor, launch.session()))
+                    .compose(isLocked ->
+                            isLocked ? Future.failedFuture(ScreenLocks.refusal()) : Future.succeededFuture(launch));
         }
 
         /** A certificate identifies a staff member, not the owner of the host account with the same name. */
@@ -244,9 +252,13 @@ record DesktopRoute(
             return new AgentlessSeat(route.brokers(), route.reports(), exchange, visitor, opened.orElseThrow());
         }
 
+        /** A lock ends the connection. If it goes unnoticed here, it is noticed when the user returns. */
         @Override
         public void ended() {
             route.metrics().desktopClosed();
+            opened.filter(launch -> !isAgentless())
+                    .ifPresent(launch -> exchange.after(route.locks().signOutIfLocked(visitor, launch.session()))
+                            .onFailure(cause -> LOG.debug("could not ask whether {} is locked", launch, cause)));
         }
     }
 }

@@ -41,8 +41,7 @@ record FactorRoutes(SiteClient brokers, SignInCookies cookies, PortalSettings se
         router.post("/api/factor/verify").handler(Replies.json(withClient(this::verify)));
         router.post("/api/factor/enroll").handler(Replies.json(withClient(this::enroll)));
         router.post("/api/factor/cancel")
-                .handler(Replies.json(exchange ->
-                        cookies.delete(exchange, cookies.token(exchange)).map(JsonObject.of())));
+                .handler(Replies.json(exchange -> cookies.signOut(exchange).map(JsonObject.of())));
     }
 
     private Function<Exchange, Future<JsonObject>> withClient(

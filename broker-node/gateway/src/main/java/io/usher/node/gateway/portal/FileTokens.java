@@ -14,6 +14,7 @@ import io.usher.node.gateway.portal.tunnel.TunnelAdmission;
 import io.usher.node.gateway.portal.tunnel.TunnelTarget;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.GetSessionRequest;
 import io.usher.proto.v1.GetSignInRequest;
@@ -60,6 +61,7 @@ final class FileTokens implements TunnelAdmission {
 
     private final Assigner assigner;
     private final AccountChecks accounts;
+    private final ScreenLocks locks;
     private final InstantSource clock;
     private final Cache<String, Usage> usages = CacheBuilder.newBuilder()
             .expireAfterWrite(LIFETIME)
@@ -69,7 +71,8 @@ final class FileTokens implements TunnelAdmission {
     /** How often a token was used at this gateway, and the session that it got last. */
     private record Usage(AtomicInteger tunnels, AtomicReference<String> session) {}
 
-    FileTokens(Assigner assigner, AccountChecks accounts, InstantSource clock) {
+    FileTokens(Assigner assigner, AccountChecks accounts, ScreenLocks locks, InstantSource clock) {
+        this.locks = locks;
         this.assigner = assigner;
         this.accounts = accounts;
         this.clock = clock;
@@ -131,7 +134,7 @@ final class FileTokens implements TunnelAdmission {
                     if (usage.tunnels().incrementAndGet() > MAX_TUNNELS) {
                         throw new RelayException("file_used_up", describe(user, "was used too often"));
                     }
-                    return assigner.assign(
+                    return assignUnlessLocked(
                             new Visitor(token.signInToken(), signIn, SignInSecrets.NONE), client, request);
                 })
                 .thenApply(answer -> {
@@ -142,6 +145,24 @@ final class FileTokens implements TunnelAdmission {
                             () -> assign(signIn, token, client, failover.next(), mayStay),
                             mayStay);
                 });
+    }
+
+    /** A client that reconnects by itself still has the password, so the host's logon would not stop it. */
+    private CompletionStage<AssignSessionResponse> assignUnlessLocked(
+            Visitor visitor, InetAddress client, AssignSessionRequest.Builder request) {
+        return assigner.assign(visitor, client, request).thenCompose(answer -> {
+            if (Launch.isNew(answer.getAssignment())) {
+                return CompletableFuture.completedFuture(answer);
+            }
+            return locks.signOutIfLocked(visitor, answer.getAssignment().getSession())
+                    .thenApply(isLocked -> {
+                        if (isLocked) {
+                            throw new RelayException(
+                                    "screen_locked", describe(visitor.user(), "is from before the screen lock"));
+                        }
+                        return answer;
+                    });
+        });
     }
 
     private CompletionStage<AssignSessionRequest.Builder> request(String user, FileToken token, String lastSession) {

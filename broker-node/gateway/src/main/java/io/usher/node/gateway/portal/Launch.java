@@ -21,8 +21,13 @@ record Launch(String session, String fence, String ticket, List<String> endpoint
                 assignment.getTicket(),
                 AssigningRouter.endpoints(assignment),
                 assignment.getHostOpensResource() ? terms.withoutCommandLine() : terms,
-                assignment.getRule() == Assignment.Rule.RULE_PLACED
-                        || assignment.getRule() == Assignment.Rule.RULE_DEDICATED);
+                isNew(assignment));
+    }
+
+    /** Whether an assignment has created its session. */
+    static boolean isNew(Assignment assignment) {
+        return assignment.getRule() == Assignment.Rule.RULE_PLACED
+                || assignment.getRule() == Assignment.Rule.RULE_DEDICATED;
     }
 
     static Launch open(Visitor visitor, String sealed) {

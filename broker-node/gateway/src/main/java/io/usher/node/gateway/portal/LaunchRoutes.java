@@ -39,8 +39,10 @@ final class LaunchRoutes {
     private final SignInCookies cookies;
     private final Catalog catalog;
     private final RdpDownloads downloads;
+    private final ScreenLocks locks;
 
-    LaunchRoutes(Assigner assigner, SignInCookies cookies, Catalog catalog, RdpDownloads downloads) {
+    LaunchRoutes(Assigner assigner, SignInCookies cookies, Catalog catalog, RdpDownloads downloads, ScreenLocks locks) {
+        this.locks = locks;
         this.assigner = assigner;
         this.brokers = assigner.brokers();
         this.cookies = cookies;
@@ -53,7 +55,7 @@ final class LaunchRoutes {
                 .handler(Replies.json(exchange ->
                         cookies.requireInBackground(exchange).compose(visitor -> catalog.tiles(exchange, visitor))));
         router.post("/api/launch").handler(Replies.json(cookies.required(this::launch)));
-        router.post("/api/launch-state").handler(Replies.json(cookies.required(this::state)));
+        router.post("/api/launch-state").handler(Replies.json(this::state));
         router.post("/api/rdp-file").handler(Replies.json(cookies.required(this::rdpFile)));
         router.post("/api/end-session").handler(Replies.json(cookies.required(this::endSession)));
         router.post("/api/wait").handler(Replies.json(cookies.required(this::waitForChange)));
@@ -205,6 +207,14 @@ final class LaunchRoutes {
                 .build();
         return exchange.after(brokers.callAsync(LogonServiceGrpc.getEndOwnSessionMethod(), request))
                 .map(JsonObject.of());
+    }
+
+    /** A tab asks this when its connection has ended, and so learns of a lock. */
+    private Future<JsonObject> state(Exchange exchange) {
+        return cookies.find(exchange)
+                .map(found -> found.orElseThrow(() ->
+                        locks.hasEnded(cookies.token(exchange)) ? ScreenLocks.refusal() : PortalException.signedOut()))
+                .compose(visitor -> state(exchange, visitor));
     }
 
     private Future<JsonObject> state(Exchange exchange, Visitor visitor) {

@@ -57,7 +57,9 @@ final class OidcRoutes {
 
     private Future<String> start(Exchange exchange, SignInMethods methods) {
         OidcClient client = methods.provider().orElseThrow();
-        return ask(exchange, () -> client.begin(URI.create(exchange.origin() + CALLBACK)))
+        // The provider's own session may have outlasted the sign-out or the lock.
+        boolean mustAuthenticate = cookies.hasSignedOut(exchange);
+        return ask(exchange, () -> client.begin(URI.create(exchange.origin() + CALLBACK), mustAuthenticate))
                 .map(start -> {
                     PendingSignIns.add(exchange, start.pending());
                     return start.location().toString();
@@ -93,7 +95,8 @@ final class OidcRoutes {
                 .setFollowsSiteConfig(methods.areOfSite())
                 .setProvider(provider)
                 .setSubject(person.subject());
-        SignInSecrets secrets = SignInSecrets.ofProvider(person.idToken(), person.windowsAccount());
+        SignInSecrets secrets =
+                SignInSecrets.ofProvider(person.idToken(), person.windowsAccount(), person.authenticationAge());
         CheckCredential forChecks =
                 new CheckCredential(person.refreshToken(), provider, Optional.of(methods.ofRefreshToken()));
         return cookies.create(exchange, request, secrets, forChecks, person.factorClaims())

@@ -141,10 +141,12 @@ public final class Portal implements AutoCloseable {
         Catalog catalog = new Catalog(brokers, assigner.gateway());
         PortalMetrics metrics = new PortalMetrics(registry);
         AccountChecks accounts = new AccountChecks(vertx, brokers, settings::methods, settings::awaitAccepted);
-        SignInCookies cookies = new SignInCookies(brokers, accounts);
+        SignOuts signOuts = new SignOuts(vertx, brokers);
+        ScreenLocks locks = new ScreenLocks(brokers, signOuts);
+        SignInCookies cookies = new SignInCookies(brokers, accounts, signOuts);
         Replies replies = new Replies();
         Attempts attempts = new Attempts(brokers, replies);
-        FileTokens tokens = new FileTokens(assigner, accounts, InstantSource.system());
+        FileTokens tokens = new FileTokens(assigner, accounts, locks, InstantSource.system());
         new TunnelRoute(new Tunnels(tokens, TunnelLimits.DEFAULT, registry), rules).addTo(router);
         router.route().handler(rules).failureHandler(replies::failed);
         router.post()
@@ -153,11 +155,12 @@ public final class Portal implements AutoCloseable {
         OidcRoutes provider = new OidcRoutes(settings, cookies, replies, attempts);
         new SignInRoutes(cookies, settings, new PasswordChecks(brokers), provider, metrics, attempts).addTo(router);
         new FactorRoutes(brokers, cookies, settings).addTo(router);
-        new LaunchRoutes(assigner, cookies, catalog, new RdpDownloads(config, settings, tokens, brokers)).addTo(router);
+        new LaunchRoutes(assigner, cookies, catalog, new RdpDownloads(config, settings, tokens, brokers), locks)
+                .addTo(router);
         router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
         router.post("/api/client-crash").handler(Replies.json(cookies.required(new ClientCrashRoute(metrics)::report)));
         new LogonRoutes(brokers, catalog, assigner.reports()).addTo(router, cookies);
-        addSockets(assigner, cookies, replies, metrics);
+        addSockets(assigner, cookies, locks, replies, metrics);
         router.post("/console/:service/:method").handler(new ConsoleRoute(brokers, cookies));
         new HealthRoute(brokers).addTo(router, vertx);
         addPages();
@@ -165,13 +168,14 @@ public final class Portal implements AutoCloseable {
         router.errorHandler(400, replies::failed);
     }
 
-    private void addSockets(Assigner assigner, SignInCookies cookies, Replies replies, PortalMetrics metrics) {
+    private void addSockets(
+            Assigner assigner, SignInCookies cookies, ScreenLocks locks, Replies replies, PortalMetrics metrics) {
         HostConnector connector = new HostConnector(vertx, settings::awaitDomain);
         ListenerProbes probes = new ListenerProbes(connector);
         router.post("/api/probe-host").handler(Replies.json(cookies.required(probes::report)));
         router.get("/api/desktop")
                 .handler(new DesktopRoute(
-                        assigner.brokers(), assigner.reports(), cookies, connector, probes, replies, metrics));
+                        assigner.brokers(), assigner.reports(), cookies, locks, connector, probes, replies, metrics));
         router.get("/api/heartbeat").handler(new HeartbeatRoute());
     }
 

@@ -10,7 +10,6 @@ import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.rdp.ClientAddresses;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.CreateSignInRequest;
-import io.usher.proto.v1.DeleteSignInRequest;
 import io.usher.proto.v1.FactorClient;
 import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.RedeemSignInLinkRequest;
@@ -36,12 +35,17 @@ final class SignInCookies {
     private static final Logger LOG = LoggerFactory.getLogger(SignInCookies.class);
 
     private static final String NAME = "usher";
+    /** A page cannot delete the sign-in's cookie without a gateway, so it sets this one, which voids the other. */
+    private static final String SIGNED_OUT = "usher-signed-out";
+
     private static final String FACTOR_REQUIRED = "second_factor_required";
     private static final int SALT_BYTES = 16;
     private final SiteClient brokers;
     private final AccountChecks accounts;
+    private final SignOuts signOuts;
 
-    SignInCookies(SiteClient brokers, AccountChecks accounts) {
+    SignInCookies(SiteClient brokers, AccountChecks accounts, SignOuts signOuts) {
+        this.signOuts = signOuts;
         this.brokers = brokers;
         this.accounts = accounts;
     }
@@ -61,16 +65,20 @@ final class SignInCookies {
     }
 
     Future<Optional<Visitor>> findInBackground(Exchange exchange) {
-        return find(exchange.cookie(NAME).orElse(""), true);
+        return find(cookie(exchange), true);
     }
 
     Future<Optional<Visitor>> find(Exchange exchange) {
-        return find(exchange.cookie(NAME).orElse(""), false);
+        return find(cookie(exchange), false);
+    }
+
+    private String cookie(Exchange exchange) {
+        return hasSignedOut(exchange) ? "" : exchange.cookie(NAME).orElse("");
     }
 
     private Future<Optional<Visitor>> find(String cookie, boolean isBackground) {
         String[] parts = cookie.split("\\.", 2);
-        if (parts.length < 2 || !SignInToken.isWellFormed(parts[0])) {
+        if (parts.length < 2 || !SignInToken.isWellFormed(parts[0]) || signOuts.isPending(parts[0])) {
             return Future.succeededFuture(Optional.empty());
         }
         return accounts.findForBrowser(parts[0], isBackground, signIn -> visitor(parts[0], signIn, parts[1]));
@@ -136,7 +144,7 @@ final class SignInCookies {
 
     /** Finds a person who has typed an expired password and then shown a second factor. Not signed in yet. */
     Future<Optional<Visitor>> findExpired(Exchange exchange) {
-        String[] parts = exchange.cookie(NAME).orElse("").split("\\.", 2);
+        String[] parts = cookie(exchange).split("\\.", 2);
         if (parts.length < 2 || !SignInToken.isWellFormed(parts[0])) {
             return Future.succeededFuture(Optional.empty());
         }
@@ -155,8 +163,7 @@ final class SignInCookies {
 
     /** Returns the token in the cookie, whose sign-in may still wait for a second factor. */
     String token(Exchange exchange) {
-        return exchange.cookie(NAME)
-                .map(cookie -> cookie.split("\\.", 2)[0])
+        return Optional.of(cookie(exchange).split("\\.", 2)[0])
                 .filter(SignInToken::isWellFormed)
                 .orElseThrow(PortalException::signedOut);
     }
@@ -187,13 +194,17 @@ final class SignInCookies {
                         : Future.failedFuture(cause));
     }
 
-    private static void setCookie(Exchange exchange, Visitor visitor) {
+    private void setCookie(Exchange exchange, Visitor visitor) {
+        if (hasSignedOut(exchange)) {
+            finishSignOut(exchange);
+            exchange.removeCookie(SIGNED_OUT);
+        }
         String sealed =
                 visitor.seal().close(Seal.Purpose.SECRETS, visitor.secrets().json());
         exchange.setCookie(NAME, visitor.token() + "." + sealed);
     }
 
-    private static Visitor keep(Exchange exchange, Visitor visitor) {
+    private Visitor keep(Exchange exchange, Visitor visitor) {
         setCookie(exchange, visitor);
         if (visitor.secrets().expiredUser().isEmpty()) {
             LOG.info(
@@ -205,17 +216,28 @@ final class SignInCookies {
         return visitor;
     }
 
-    /** Ends a sign-in at the site, and only then in the browser: a failure must not look like a sign-out. */
-    Future<Void> delete(Exchange exchange, String token) {
-        DeleteSignInRequest request =
-                DeleteSignInRequest.newBuilder().setToken(token).build();
-        return exchange.after(brokers.callAsync(SignInServiceGrpc.getDeleteSignInMethod(), request))
-                .onSuccess(deleted -> {
-                    exchange.removeCookie(NAME);
-                    Stream.of(WindowsPassword.COOKIE, HostPassword.COOKIE)
-                            .filter(name -> exchange.cookie(name).isPresent())
-                            .forEach(exchange::removeCookie);
-                })
-                .mapEmpty();
+    /** Whether this browser has signed out, and nobody has signed in since. */
+    boolean hasSignedOut(Exchange exchange) {
+        return exchange.cookie(SIGNED_OUT).isPresent();
+    }
+
+    /** Completes a sign-out of which the page could tell no gateway. */
+    void finishSignOut(Exchange exchange) {
+        if (hasSignedOut(exchange) && exchange.cookie(NAME).isPresent()) {
+            var _ = signOut(exchange);
+        }
+    }
+
+    /** Signs the browser out, whatever the brokers answer. Returns who was signed in, if they say so in time. */
+    Future<Optional<Visitor>> signOut(Exchange exchange) {
+        String[] parts = exchange.cookie(NAME).orElse("").split("\\.", 2);
+        Stream.of(NAME, WindowsPassword.COOKIE, HostPassword.COOKIE)
+                .filter(name -> exchange.cookie(name).isPresent())
+                .forEach(exchange::removeCookie);
+        if (parts.length < 2 || !SignInToken.isWellFormed(parts[0])) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        return exchange.after(signOuts.end(parts[0]))
+                .map(found -> found.map(signIn -> visitor(parts[0], signIn, parts[1])));
     }
 }

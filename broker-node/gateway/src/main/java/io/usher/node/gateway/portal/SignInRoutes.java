@@ -78,6 +78,7 @@ final class SignInRoutes {
     }
 
     private Future<JsonObject> visitor(Exchange exchange) {
+        cookies.finishSignOut(exchange);
         return cookies.find(exchange)
                 .compose(found -> found.isPresent()
                         ? Future.succeededFuture(describe(found))
@@ -194,11 +195,9 @@ final class SignInRoutes {
 
     /** Responds with the URL to go to next. */
     private Future<JsonObject> signOut(Exchange exchange) {
-        return cookies.find(exchange)
-                .compose(visitor -> visitor.isEmpty()
-                        ? Future.succeededFuture("/")
-                        : cookies.delete(exchange, visitor.get().token())
-                                .compose(deleted -> provider.signOut(exchange, visitor.get())))
+        return cookies.signOut(exchange)
+                .compose(visitor ->
+                        visitor.isEmpty() ? Future.succeededFuture("/") : provider.signOut(exchange, visitor.get()))
                 .map(next -> JsonObject.of("next", next));
     }
 }

@@ -12,6 +12,7 @@ import io.usher.node.gateway.portal.rdp.HostBytes;
 import io.usher.node.nla.FakeNlaHost;
 import io.usher.node.nla.WindowsAccount;
 import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.GetScreenLockResponse;
 import io.usher.proto.v1.LogonOutcome;
 import io.usher.proto.v1.PrepareLogonRequest;
 import io.usher.proto.v1.ReportHostIdentityResponse.Verdict;
@@ -66,6 +67,7 @@ class DesktopSocketTest {
         portal.site.oneTimePassword.set("");
         portal.site.prepared.set(same -> same);
         portal.site.assigned.set(same -> same);
+        portal.site.lock.set(GetScreenLockResponse.getDefaultInstance());
         cookie = portal.cookieOf("alice");
     }
 
@@ -86,6 +88,39 @@ class DesktopSocketTest {
             portal.site.signIns.clear();
 
             assertThat(tab.reason).succeedsWithin(TIMEOUT).isEqualTo("unauthenticated");
+        }
+    }
+
+    @Test
+    void aLockEndsTheSignInOfTheTabThatItDisconnects() throws Exception {
+        JsonObject launch = JsonObject.of("launch", portal.launch(cookie));
+        TabClient tab = launch();
+        try (SSLSocket _ = secured(door(CONFIRM))) {
+            tab.connect();
+            portal.site.lockScreenAt(1);
+        }
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(portal.send(portal.post("/api/launch-state", cookie, launch))
+                                .body())
+                        .contains("screen_locked"));
+        assertThat(portal.site.signIns.keySet()).noneMatch(cookie::contains);
+    }
+
+    @Test
+    void aLockedDesktopEndsAnEarlierSignInAndAdmitsALaterOne() throws Exception {
+        portal.site.logons.clear();
+        portal.site.lockScreenAt(1);
+
+        assertThat(launch().reason).succeedsWithin(TIMEOUT).isEqualTo("screen_locked");
+        assertThat(portal.site.logons).isEmpty();
+        assertThat(portal.site.signIns.keySet()).noneMatch(cookie::contains);
+
+        portal.site.lockScreenAt(-1);
+        cookie = portal.cookieOf("alice");
+        TabClient tab = launch();
+        try (SSLSocket _ = secured(door(CONFIRM))) {
+            tab.connect();
         }
     }
 

@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Durations;
+import com.google.protobuf.util.Timestamps;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
@@ -27,6 +28,7 @@ import io.usher.proto.v1.FinishSignInAttemptRequest;
 import io.usher.proto.v1.FinishSignInAttemptResponse;
 import io.usher.proto.v1.GatewayConfigServiceGrpc;
 import io.usher.proto.v1.GetBrandingResponse;
+import io.usher.proto.v1.GetScreenLockResponse;
 import io.usher.proto.v1.GetSessionResponse;
 import io.usher.proto.v1.GetSignInRequest;
 import io.usher.proto.v1.GetSignInResponse;
@@ -90,6 +92,10 @@ final class FakeSite implements AutoCloseable {
     final AtomicReference<String> hostName = new AtomicReference<>("");
 
     final List<PrepareLogonRequest> logons = new CopyOnWriteArrayList<>();
+    /** Of every session. */
+    final AtomicReference<GetScreenLockResponse> lock =
+            new AtomicReference<>(GetScreenLockResponse.getDefaultInstance());
+
     final AtomicBoolean isDown = new AtomicBoolean();
     /** The resource to which the latest listing was limited. */
     final AtomicReference<String> listedResource = new AtomicReference<>("");
@@ -136,6 +142,7 @@ final class FakeSite implements AutoCloseable {
         servePasswords();
         serveDesktop();
         serveAssignments(host);
+        serve(LogonServiceGrpc.getGetScreenLockMethod(), request -> Objects.requireNonNull(lock.get()));
         serve(
                 SiteServiceGrpc.getGetBrandingMethod(),
                 request -> GetBrandingResponse.newBuilder()
@@ -164,6 +171,13 @@ final class FakeSite implements AutoCloseable {
         } else {
             prepared.set(logon -> logon.setHostToVerify("hosts/win1"));
         }
+    }
+
+    /** Locks the screen at a second of log time. Sign-ins begin at 0. */
+    void lockScreenAt(long second) {
+        lock.set(GetScreenLockResponse.newBuilder()
+                .setLockTime(Timestamps.fromSeconds(second))
+                .build());
     }
 
     private void servePasswords() {

@@ -15,6 +15,7 @@ import io.usher.node.gateway.portal.tunnel.TunnelTarget;
 import io.usher.node.gateway.site.SignInMethods;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AssignSessionRequest;
+import io.usher.proto.v1.GetScreenLockResponse;
 import io.usher.proto.v1.ReportLogonResponse;
 import io.usher.proto.v1.Session;
 import io.usher.proto.v1.SignIn;
@@ -74,12 +75,14 @@ class FileTokensTest {
                         brokers,
                         () -> SignInMethods.NONE,
                         () -> CompletableFuture.completedFuture(Set.of(SignIn.Method.METHOD_HOST_ACCOUNT))),
+                new ScreenLocks(brokers, new SignOuts(vertx, brokers)),
                 () -> Instant.now().plus(later));
     }
 
     @BeforeEach
     void signIn() throws Exception {
         later = Duration.ZERO;
+        portal.site.lock.set(GetScreenLockResponse.getDefaultInstance());
         portal.site.session.set(Session.getDefaultInstance());
         cookie = portal.cookieOf("alice");
     }
@@ -125,6 +128,17 @@ class FileTokensTest {
                 .apply(new ConnectException("refused"))
                 .toCompletableFuture()
                 .join();
+    }
+
+    @Test
+    void aFileFromBeforeAScreenLockOpensNothingAndItsSignInEnds() throws Exception {
+        String token = token();
+        admit(token, HERE);
+
+        portal.site.lockScreenAt(1);
+
+        assertThat(refusal(token, HERE)).isEqualTo("screen_locked");
+        assertThat(portal.site.signIns).doesNotContainKey(signInToken());
     }
 
     @Test

@@ -83,6 +83,44 @@ class PortalTest {
     }
 
     @Test
+    void aSignOutWithoutBrokersCountsAtOnceAndReachesThemLater() throws Exception {
+        String cookie = portal.cookieOf("alice");
+        portal.site.isDown.set(true);
+        try {
+            HttpResponse<String> response = portal.send(portal.post("/api/sign-out", cookie, NOTHING));
+
+            assertThat(response.statusCode()).isEqualTo(200);
+            assertThat(PortalFixture.cookie(response, "usher")).isEqualTo("__Host-usher=");
+            assertThat(status(portal.post("/api/tiles", cookie, NOTHING))).isEqualTo(401);
+        } finally {
+            portal.site.isDown.set(false);
+        }
+        awaitEnd(cookie);
+    }
+
+    @Test
+    void aPageThatCouldNotReachTheGatewayHasSignedOutUntilTheNextSignIn() throws Exception {
+        String cookie = portal.cookieOf("alice");
+        String marked = cookie + "; __Host-usher-signed-out=1";
+
+        assertThat(status(portal.post("/api/tiles", marked, NOTHING))).isEqualTo(401);
+        assertThat(portal.send(portal.post("/api/visitor", marked, NOTHING)).body())
+                .doesNotContain("alice");
+        awaitEnd(cookie);
+
+        HttpResponse<String> next = portal.send(
+                portal.post("/api/sign-in", marked, JsonObject.of("user", "bob", "password", FakeSite.PASSWORD)));
+        assertThat(PortalFixture.cookie(next, "usher-signed-out")).endsWith("=");
+        assertThat(status(portal.post("/api/tiles", PortalFixture.cookie(next, "usher"), NOTHING)))
+                .isEqualTo(200);
+    }
+
+    private void awaitEnd(String cookie) {
+        await().atMost(Duration.ofMillis(PortalFixture.TIMEOUT_MILLIS))
+                .untilAsserted(() -> assertThat(portal.site.signIns.keySet()).noneMatch(cookie::contains));
+    }
+
+    @Test
     void aPersonsTokenIsNoLinkThatWouldSignAnotherBrowserIn() throws Exception {
         String token = portal.cookieOf("mallory").replaceAll(".*=|\\..*", "");
 

@@ -75,7 +75,7 @@ final class AgentSearch {
         });
     }
 
-    private static boolean isFinal(Answer answer) {
+    static boolean isFinal(Answer answer) {
         return answer.getOutcome() != Outcome.OUTCOME_TRY_AGAIN && answer.getOutcome() != Outcome.OUTCOME_TOO_SLOW;
     }
 

@@ -36,6 +36,8 @@ import io.usher.proto.v1.EndOwnSessionResponse;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.GetAccountGroupsRequest;
 import io.usher.proto.v1.GetAccountGroupsResponse;
+import io.usher.proto.v1.GetScreenLockRequest;
+import io.usher.proto.v1.GetScreenLockResponse;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.PrepareLogonRequest;
 import io.usher.proto.v1.PrepareLogonResponse;
@@ -168,6 +170,14 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
                     .thenApply(committed -> EndOwnSessionResponse.newBuilder()
                             .setHeader(call.header(committed))
                             .build());
+        });
+    }
+
+    @Override
+    public void getScreenLock(GetScreenLockRequest request, StreamObserver<GetScreenLockResponse> observer) {
+        calls.answer(observer, call -> {
+            SessionId id = new FieldChecks().required("session", () -> Names.session(request.getSession()));
+            return ScreenLockQuery.run(call, brokers.get(), id, calls::logTime);
         });
     }
 

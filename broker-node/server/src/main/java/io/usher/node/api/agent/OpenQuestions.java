@@ -103,7 +103,8 @@ final class OpenQuestions {
                         ? ask(question, true, shadows)
                         : CompletableFuture.completedFuture(failure(
                                 Outcome.OUTCOME_IMPOSSIBLE, "its host needs xrdp, and an agent with an RDP listener"));
-            case PREPARE_LOGON, QUESTION_NOT_SET -> ask(question, registration.getPreparesLogons(), logons);
+            case PREPARE_LOGON, SCREEN_LOCK, QUESTION_NOT_SET ->
+                ask(question, registration.getPreparesLogons(), logons);
         };
     }
 

@@ -256,7 +256,8 @@ public final class AccessTable {
                 "CheckPassword",
                 "PrepareLogon",
                 "GetAccountGroups",
-                "EndOwnSession");
+                "EndOwnSession",
+                "GetScreenLock");
     }
 
     private static void questions() {

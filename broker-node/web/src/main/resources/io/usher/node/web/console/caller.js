@@ -1,8 +1,9 @@
 // Who uses this page, and what their roles allow.
 import { isInPortal } from "./address.js";
-import { Failure, token } from "./api.js";
+import { token } from "./api.js";
 import { ROLES } from "./contract.js";
 import { bdi, element } from "./dom.js";
+import { signOutOfPortal } from "./sign-out.js";
 import { plain } from "./words.js";
 
 let roles = [];
@@ -17,15 +18,14 @@ export function may(method) {
   return ROLES[method].some((role) => roles.includes(role));
 }
 
-// The caller, if known, with the ways out of the console; failed gets the reason why signing out did not work.
-export function introduction(caller, failed) {
-  const signOut = () => leave().catch(failed);
+// The caller, if known, with the ways out of the console.
+export function introduction(caller) {
   const role = ["ROLE_ADMIN", "ROLE_OPERATOR", "ROLE_AUDITOR"].find((one) => caller?.roles.includes(one));
   return [
     caller && element("span", { class: "remark" }, bdi(caller.identity.slice(caller.identity.indexOf(":") + 1)),
       role && ` · ${plain(role, "ROLE_")}`),
     isInPortal() && element("a", { href: "/" }, "My desktops"),
-    (isInPortal() || token.get()) && element("button", { type: "button", onclick: signOut }, "Sign out")
+    (isInPortal() || token.get()) && element("button", { type: "button", onclick: leave }, "Sign out")
   ];
 }
 
@@ -35,10 +35,5 @@ async function leave() {
     location.reload();
     return;
   }
-  const response = await fetch("/api/sign-out",
-    { method: "POST", headers: { "content-type": "application/json" }, body: "{}" });
-  if (!response.ok) {
-    throw new Failure("unknown", `the portal returned HTTP ${response.status}`);
-  }
-  location.assign((await response.json()).next);
+  await signOutOfPortal();
 }

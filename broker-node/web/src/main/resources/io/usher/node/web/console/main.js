@@ -5,12 +5,12 @@
 import { chosen, isInPortal, link } from "./address.js";
 import { Failure, ask, now, token } from "./api.js";
 import { introduction, meet } from "./caller.js";
-import { announce } from "./dialog.js";
 import { element, heading, renew } from "./dom.js";
 import { beginLoading, endLoading, isLoading } from "./loading.js";
 import { attachSidebar, navigation, routeOf } from "./navigation.js";
 import * as overview from "./overview.js";
 import { reportPresence } from "./presence.js";
+import { followSignOuts, isSignedOut } from "./sign-out.js";
 import { noPrimary, silence, whichSite } from "./verdict.js";
 import { clock, sentence } from "./words.js";
 
@@ -33,15 +33,15 @@ let turn = 0;
 async function refresh(pause = PAUSE) {
   const mine = ++turn;
   clearTimeout(timer);
-  if (document.hidden) {
+  if (document.hidden || isSignedOut) {
     return;
   }
   const answer = await read().catch((failure) => failure);
-  if (mine !== turn) {
+  if (mine !== turn || isSignedOut) {
     return;
   }
   timer = setTimeout(refresh, pause);
-  renew(part("caller"), introduction(caller, ({ message }) => announce(`Could not sign out: ${message}.`)));
+  renew(part("caller"), introduction(caller));
   if (answer instanceof Error) {
     showFailure(answer);
   } else {
@@ -139,6 +139,9 @@ function turnAway({ code, message }) {
 }
 
 function follow() {
+  if (isSignedOut) {
+    return;
+  }
   part("sought").value = chosen().find;
   beginLoading(chosen());
   refresh();
@@ -161,4 +164,5 @@ addEventListener("changed", () => refresh(SETTLING));
 document.addEventListener("visibilitychange", () => refresh());
 attachSidebar();
 reportPresence();
+followSignOuts();
 follow();

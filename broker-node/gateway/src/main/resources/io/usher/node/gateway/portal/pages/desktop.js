@@ -6,6 +6,7 @@ import { lift, makeOpaque, offer, showProgress } from "./curtain.js";
 import { noteDisposable } from "./disposable.js";
 import { byId } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
+import { SCREEN_LOCKED, eraseOnLeaving, erasePicture, eraseSession, signInToUnlock } from "./end-of-access.js";
 import { isUsingClipboard, transferFiles } from "./files.js";
 import { awaitPicture, explainBlackPicture } from "./first-picture.js";
 import { IDLE, IdleTimer } from "./idle.js";
@@ -19,6 +20,7 @@ import { lostHostNotice, obtainSeatOrWait } from "./lost-host.js";
 import { Opening } from "./opening.js";
 import { showQuality } from "./quality.js";
 import { FINAL, Retries, whyTheHostClosed } from "./reconnect.js";
+import { returnAfterSignIn } from "./sign-out.js";
 import { openAhead } from "./socket.js";
 import { showMissingSound } from "./speaker.js";
 import { problem, text, translatePage } from "./texts.js";
@@ -40,6 +42,7 @@ let onSwitch;
 
 // A page that the back button restores has lost its connection and its place in the queue.
 addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+eraseOnLeaving();
 translatePage();
 showProgress(text("connecting"));
 keyboardLayout().then((tag) => openAhead(LAYOUTS[tag]));
@@ -55,6 +58,7 @@ for (let clicked = 0; ; clicked = performance.now()) {
   idle.stop();
   dropPicture();
   if (reason !== "switched") {
+    eraseSession();
     await tellEnd(reason);
   }
   showProgress(text("connecting"));
@@ -112,6 +116,7 @@ async function work(logon, idle, retries) {
 
 async function explain(seat, end) {
   if (end.reason === "host_closed" && end.wasShown) {
+    erasePicture();
     end.reason = await whyTheHostClosed(seat);
     await opening.refresh(seat);
   }
@@ -202,8 +207,11 @@ async function tellEnd(reason) {
   if (document.fullscreenElement) {
     await document.exitFullscreen();
   }
-  if (reason === "unauthenticated") {
+  if (reason === SCREEN_LOCKED) {
+    await signInToUnlock(opening);
+  } else if (reason === "unauthenticated") {
     await offer(text("notConnected"), problem(reason), text("signIn"));
+    returnAfterSignIn(opening);
     location.assign("./");
     await new Promise(() => {});
   } else if (FOR_A_PASSWORD.includes(reason)) {

@@ -27,10 +27,11 @@ const FAILURES = new Map(Object.entries({
 /** @type {Link | undefined} */
 let link;
 const links = new EventTarget();
-/** @type {Map<string, string>} the session of each running transfer, by the topic of its notice */
+/** @type {Map<string, { session: string, cancel: AbortController }>} the transfers, by the topic of their notice */
 const running = new Map();
 
-addEventListener("beforeunload", (event) => running.size > 0 && event.preventDefault());
+addEventListener("beforeunload", (event) =>
+  [...running.values()].some(({ cancel }) => !cancel.signal.aborted) && event.preventDefault());
 
 /** @param {Link} next */
 export function useLink(next) {
@@ -40,7 +41,11 @@ export function useLink(next) {
 
 /** Whether a transfer is using the present connection. */
 export function isMovingFiles() {
-  return link !== undefined && !link.ended.aborted && [...running.values()].includes(link.session);
+  return link?.ended.aborted === false && [...running.values()].some(({ session }) => session === link?.session);
+}
+
+export function cancelTransfers() {
+  running.forEach(({ cancel }) => cancel.abort());
 }
 
 /** @type {(session: string, files: File[]) => Promise<void>} */
@@ -98,7 +103,7 @@ async function run({ session, topic, direction, name }, move) {
   const { signal } = cancel;
   const progress = new Progress(topic, text(`${direction}ing`, { name }), () => cancel.abort());
   const onProgress = (/** @type {number} */ share) => signal.aborted || progress.update(share);
-  running.set(topic, session);
+  running.set(topic, { session, cancel });
   try {
     onProgress(0);
     const result = await move({ signal, onProgress, connect: () => helperOf(session, direction, progress, signal) });

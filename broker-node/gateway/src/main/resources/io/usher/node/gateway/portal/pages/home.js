@@ -6,6 +6,7 @@ import { downloadRdpFile } from "./download.js";
 import { replacePassword, signInWithPassword } from "./new-password.js";
 import { downloadIfRemoteApp } from "./remote-app.js";
 import { withFailover } from "./retry.js";
+import { onSignOut, returnToDesktop, signOut } from "./sign-out.js";
 import { LANGUAGES, language, problem, text, translatePage } from "./texts.js";
 import { favourites, showMenu } from "./tile-menu.js";
 import { matching, sections } from "./tiles.js";
@@ -25,7 +26,7 @@ async function attempt(action) {
       throw error;
     }
     if (error.code === "unauthenticated") {
-      await show({ ...visitor, user: undefined });
+      await showSignedOut();
     }
     tell(error.code);
   }
@@ -38,6 +39,25 @@ function tell(code) {
   }
   showMessage(byId("problem"), code ? problem(code) : "");
   byId("problem").dataset.code = code ?? "";
+}
+
+function showSignedOut() {
+  tiles = undefined;
+  byId("tile-menu").close();
+  byId("tiles").replaceChildren();
+  byId("search").value = byId("found").textContent = byId("name").value = "";
+  return show({ ...visitor, user: undefined });
+}
+
+async function leave() {
+  byId("bar").hidden = byId("workspace").hidden = true;
+  const next = await signOut();
+  if (next) {
+    location.assign(next);
+  } else {
+    await showSignedOut();
+    tell("unauthenticated");
+  }
 }
 
 async function show(found) {
@@ -71,11 +91,14 @@ function goOn() {
   if (isWanted) {
     location.replace("console/");
   }
-  return isWanted;
+  return isWanted || returnToDesktop();
 }
 
 async function loadTiles() {
   const answer = await (tiles ? call("tiles") : withFailover(() => call("tiles")));
+  if (visitor.user === undefined) {
+    return;
+  }
   if (new Refusal(byId("problem").dataset.code).isTemporary) {
     tell();
   }
@@ -155,7 +178,7 @@ async function start() {
     await attempt(() => call("sign-in-link", { token }));
   }
   const found = await withFailover(() => call("visitor"));
-  if (found.user !== undefined && query.get("problem")?.startsWith("provider_")) {
+  if (found.user !== undefined && /^(provider_|unauthenticated|screen_locked)/.test(query.get("problem"))) {
     tell();
   }
   await show(found);
@@ -189,7 +212,8 @@ byId("password-form").addEventListener("submit", signIn);
 byId("search").addEventListener("input", drawTiles);
 byId("search").addEventListener("keydown", ({ key }) => key === "Enter" && byId("tiles").querySelector("a")?.click());
 byId("tiles").addEventListener("click", (event) => downloadIfRemoteApp(event, tiles, download));
-byId("sign-out").addEventListener("click", () => attempt(async () => location.assign((await call("sign-out")).next)));
+byId("sign-out").addEventListener("click", leave);
+onSignOut(() => visitor?.user !== undefined && showSignedOut());
 addEventListener("hashchange", () => attempt(start));
 document.addEventListener("visibilitychange", refresh);
 addEventListener("focus", refresh);

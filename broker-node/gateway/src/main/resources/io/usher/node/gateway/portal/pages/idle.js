@@ -1,6 +1,7 @@
 // The pool's idle timeout: warns a user who gives no input, and then ends the connection.
 import { makeOpaque, offer } from "./curtain.js";
 import { isMovingFiles } from "./home-transfers.js";
+import { dropPicture } from "./interruption.js";
 import { sendInput } from "./ironrdp/input.js";
 import { dismiss, notify } from "./notice.js";
 import { text } from "./texts.js";
@@ -85,6 +86,7 @@ export class IdleTimer {
     const wasWarning = this.#isWarning;
     this.#isWarning = this.#remaining() <= Math.min(MAX_WARNING, this.#timeout / 2);
     if (this.hasExpired) {
+      dropPicture();
       makeOpaque();
       this.#finishTransfers();
     } else if (!this.#isWarning) {

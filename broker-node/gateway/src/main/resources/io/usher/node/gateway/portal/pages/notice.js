@@ -52,6 +52,10 @@ export function dismiss(topic) {
   shown.delete(topic);
 }
 
+export function dismissAll() {
+  [...shown.keys()].forEach(dismiss);
+}
+
 /** @type {(kind: string, label: string, onClick: () => void) => HTMLElement} */
 function button(kind, label, onClick) {
   const made = element("button", { class: kind }, label);

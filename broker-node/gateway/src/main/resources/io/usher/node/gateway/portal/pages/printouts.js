@@ -41,6 +41,11 @@ export function offerPrintout(pdf, name = `${text("printout")}.pdf`) {
   showPrintout(topic, name, { onDownload, onCancel });
 }
 
+export function discardPrintouts() {
+  waiting.forEach((_size, topic) => dismiss(topic));
+  waiting.clear();
+}
+
 /** @param {"printBlocked" | "printTooLarge" | "printFailed" | "tooManyPrintouts"} reason */
 export function refusePrintout(reason) {
   notify("printing", text(reason, LIMITS), { isError: true });

@@ -4,8 +4,10 @@ import { setTitle } from "./branding.js";
 import { CRASHED, isRestart, restartClient, untilCrash } from "./ironrdp/crash.js";
 import { lift, offer, showProgress } from "./curtain.js";
 import { required } from "./elements.js";
+import { eraseScreen } from "./erase-screen.js";
 import { captureKeys } from "./remote-keyboard.js";
 import { focusNewScreen, showDesktop } from "./screen.js";
+import { onSignOut } from "./sign-out.js";
 
 const MAX_FAILURES = 3;
 const QUESTION_SHOWN = "The question is on their screen.";
@@ -30,6 +32,11 @@ const parameters = new URLSearchParams(location.search);
 const session = `sessions/${parameters.get("session")}`;
 const control = parameters.get("mode") === "control";
 
+addEventListener("pagehide", eraseScreen);
+onSignOut(() => {
+  eraseScreen();
+  location.replace("./?problem=unauthenticated");
+});
 setTitle("Remote help");
 captureKeys(required("screen"));
 // Asking is a click of its own, so that a link from elsewhere cannot put a question on a user's screen.
@@ -43,8 +50,6 @@ for (;;) {
   const offerToAsk = () => offer(end[0], end[1], "Ask again");
   waitingDetail = QUESTION_SHOWN;
   required("stop").hidden = true;
-  // The last picture is the user's, and no longer shared.
-  required("curtain").className = "";
   required("name").textContent = "Remote help";
   if (end === ENDINGS[CRASHED]) {
     // Consent holds for one connection, so the new client has to ask for it again.
@@ -77,6 +82,8 @@ async function follow(request, accepted) {
   // Sharing can end, or the screen be resized again, before a new ticket is used.
   for (let failures = 0; failures < MAX_FAILURES;) {
     const reason = await untilCrash(() => show(answer));
+    // The last picture is the user's, and no longer shared.
+    eraseScreen();
     const wasShown = required("curtain").hidden;
     if (reason !== "host_closed" && (wasShown || answer === accepted || [CRASHED, "stopped"].includes(reason))) {
       return reason;

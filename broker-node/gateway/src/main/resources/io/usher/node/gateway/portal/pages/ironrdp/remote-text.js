@@ -42,6 +42,12 @@ let copied = {};
 /** The text that this computer's clipboard had when it was last sent or replaced. */
 let localText = "";
 
+/** Keeps what the user has copied from the next connection. */
+export function forgetCopied() {
+  copied = {};
+  localText = "";
+}
+
 /** The text of one connection, which is the next one that the client makes. */
 export class RemoteText {
   /** Called when the host pastes typed text in which characters had to be replaced. */
