@@ -134,12 +134,14 @@ class HostVouchingTest extends SignedInSite {
         publish("ledger", restricted.clone().addPools("pools/office"));
         agents.answers.put("office-1", accepted("vera"));
 
-        assertThat(groups(signIn, "bench")).containsExactly("finance");
-        assertThat(groups(signIn, "ledger")).containsExactly("users");
+        assertThat(groups(signIn, "bench").getGroupsList()).containsExactly("finance");
+        assertThat(groups(signIn, "ledger").getGroupsList()).containsExactly("users");
         assertThat(agents.questions).extracting(Question::getCheckAccount).containsExactly("vera");
+        assertThat(groups(signIn, "ledger").getGroupsUnknown()).isFalse();
 
         agents.answers.put("office-1", outcome(Outcome.OUTCOME_UNKNOWN_ACCOUNT));
-        assertThat(groups(signIn, "ledger")).isEmpty();
+        assertThat(groups(signIn, "ledger").getGroupsList()).isEmpty();
+        assertThat(groups(signIn, "ledger").getGroupsUnknown()).isTrue();
     }
 
     @Test

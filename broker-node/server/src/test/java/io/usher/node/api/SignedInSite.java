@@ -51,6 +51,7 @@ import io.usher.proto.v1.ConnectRequest.Answer.Outcome;
 import io.usher.proto.v1.ConnectResponse.Question;
 import io.usher.proto.v1.CreateResourceRequest;
 import io.usher.proto.v1.GetAccountGroupsRequest;
+import io.usher.proto.v1.GetAccountGroupsResponse;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.LogonServiceGrpc.LogonServiceBlockingStub;
 import io.usher.proto.v1.PrepareLogonRequest;
@@ -122,12 +123,11 @@ abstract class SignedInSite {
         server.close();
     }
 
-    List<String> groups(String signIn, String resource) {
+    GetAccountGroupsResponse groups(String signIn, String resource) {
         return logons.getAccountGroups(GetAccountGroupsRequest.newBuilder()
-                        .setSignInTokenSha256(signIn)
-                        .setResource("resources/" + resource)
-                        .build())
-                .getGroupsList();
+                .setSignInTokenSha256(signIn)
+                .setResource("resources/" + resource)
+                .build());
     }
 
     void addHost(String host, String pool) {

@@ -151,7 +151,7 @@ final class AccessPaths implements AutoCloseable {
                     call.toCompletableFuture().join().getAssignment().getTicket());
         } catch (CompletionException e) {
             assertThat(Status.fromThrowable(e).getCode())
-                    .isIn(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED);
+                    .isIn(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED, Status.Code.FAILED_PRECONDITION);
             return Optional.empty();
         }
     }
@@ -195,6 +195,8 @@ final class AccessPaths implements AutoCloseable {
                 .headers(
                         "origin",
                         origin,
+                        "user-agent",
+                        "Mozilla/5.0 (Windows NT 10.0; Win64; x64)",
                         "content-type",
                         "application/json",
                         "cookie",

@@ -75,6 +75,7 @@ public final class OidcClient {
      * @param name the user claim as it is, with its domain if it has one
      * @param windowsAccount empty if it is the name
      * @param subject the claim {@code sub}, which is unique within {@link #provider}
+     * @param groupsUnknown whether the provider sent no claim about groups
      * @param idToken for {@link #signOut}
      * @param refreshToken for {@link #refresh}; empty if the provider issued none
      * @param authenticationAge how long ago the person gave the provider their credentials; empty if unknown
@@ -84,6 +85,7 @@ public final class OidcClient {
             String windowsAccount,
             String subject,
             List<String> groups,
+            boolean groupsUnknown,
             String idToken,
             String refreshToken,
             List<String> factorClaims,
@@ -219,6 +221,7 @@ public final class OidcClient {
                     userClaims.windowsAccount(all),
                     claims.getSubject(),
                     holder.groups().stream().distinct().toList(),
+                    holder.groupsUnknown(),
                     idToken,
                     refreshToken(tokens).orElse(""),
                     holder.factorClaims(),
@@ -259,10 +262,11 @@ public final class OidcClient {
             String next = refreshToken(tokens).orElse(refreshToken);
             // A provider need not send another ID token.
             if (!(tokens.get("id_token") instanceof String idToken)) {
-                return Optional.of(new Refreshed(Optional.empty(), List.of(), next));
+                return Optional.of(new Refreshed(Optional.empty(), List.of(), true, next));
             }
             TokenHolder holder = check.holder(userClaims.completed(check.verified(idToken), tokens));
-            return Optional.of(new Refreshed(Optional.of(holder.user()), holder.groups(), next));
+            return Optional.of(
+                    new Refreshed(Optional.of(holder.user()), holder.groups(), holder.groupsUnknown(), next));
         });
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param name the user claim; empty if the provider did not repeat name and groups
  * @param refreshToken for the next time
  */
-public record Refreshed(Optional<String> name, List<String> groups, String refreshToken) {
+public record Refreshed(Optional<String> name, List<String> groups, boolean groupsUnknown, String refreshToken) {
     public Refreshed {
         groups = List.copyOf(groups);
     }

@@ -45,8 +45,9 @@ final class UserClaims {
         // Most providers omit the claim for a user without groups, so this alone is no reason to refuse.
         if (!hasGroups(claims) && warnings.tryAcquire()) {
             LOG.warn(
-                    "the provider sent no claim {}, so a user has no groups; if that is wrong, check"
-                            + " sign-in.oidc.groups-claim and sign-in.oidc.scopes. It sent: {}",
+                    "the provider sent no claim {}, so a user's groups are unknown, and every rule that denies a"
+                            + " group refuses them; check sign-in.oidc.groups-claim and sign-in.oidc.scopes."
+                            + " It sent: {}",
                     settings.tokens().groupsClaim(),
                     claims.getClaims().keySet().stream()
                             .filter(name -> name.matches("[!-~]{1,200}"))

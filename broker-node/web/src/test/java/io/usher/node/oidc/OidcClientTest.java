@@ -336,7 +336,7 @@ class OidcClientTest {
         assertRefused("set sign-in.oidc.userinfo to false", token -> token.claim("groups", null));
 
         gateway = client(tokens(provider, CLIENT, USER_CLAIM), List.of(), false, Optional.empty());
-        assertThat(signIn().groups()).isEmpty();
+        assertThat(signIn().groupsUnknown()).isTrue();
     }
 
     @Test

@@ -10,7 +10,6 @@ import io.usher.proto.v1.GetAccountGroupsRequest;
 import io.usher.proto.v1.GetAccountGroupsResponse;
 import io.usher.proto.v1.LogonServiceGrpc;
 import java.net.InetAddress;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -31,22 +30,24 @@ public record Assigner(SiteClient brokers, String gateway, SessionReachability r
                 .thenCompose(ready -> groups(visitor, request.getResource()))
                 .thenCompose(groups -> brokers.assign(request.setUser(visitor.user())
                         .setSignInToken(visitor.token())
-                        .addAllGroups(groups)
+                        .addAllGroups(groups.getGroupsList())
+                        .setGroupsUnknown(groups.getGroupsUnknown())
                         .setClientAddress(client.getHostAddress())
                         .setGateway(gateway)
                         .build()));
     }
 
     /** The groups that a host has reported may not count in other pools. */
-    private CompletionStage<List<String>> groups(Visitor visitor, String resource) {
+    private CompletionStage<GetAccountGroupsResponse> groups(Visitor visitor, String resource) {
         if (visitor.signIn().getHost().isEmpty()) {
-            return CompletableFuture.completedFuture(visitor.signIn().getGroupsList());
+            return CompletableFuture.completedFuture(GetAccountGroupsResponse.newBuilder()
+                    .addAllGroups(visitor.signIn().getGroupsList())
+                    .build());
         }
         GetAccountGroupsRequest request = GetAccountGroupsRequest.newBuilder()
                 .setSignInTokenSha256(SignInToken.sha256(visitor.token()))
                 .setResource(resource)
                 .build();
-        return brokers.callAsync(LogonServiceGrpc.getGetAccountGroupsMethod(), request)
-                .thenApply(GetAccountGroupsResponse::getGroupsList);
+        return brokers.callAsync(LogonServiceGrpc.getGetAccountGroupsMethod(), request);
     }
 }

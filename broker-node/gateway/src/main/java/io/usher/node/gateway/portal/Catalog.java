@@ -69,6 +69,7 @@ final class Catalog {
         return ListUserResourcesRequest.newBuilder()
                 .setUser(visitor.user())
                 .addAllGroups(visitor.signIn().getGroupsList())
+                .setClientOs(UserAgent.operatingSystem(exchange))
                 .setClientAddress(exchange.client().getHostAddress())
                 .setGateway(gateway)
                 .setPageSize(PAGE);

@@ -36,6 +36,7 @@ final class FileToken {
                 .put("session", request.getSession())
                 // A token has no room for two session names.
                 .put("granted", request.getSession().isEmpty() ? granted : "")
+                .put("os", request.getClientOs())
                 .put("reconnect", request.getReconnect()));
     }
 
@@ -79,6 +80,8 @@ final class FileToken {
         return AssignSessionRequest.newBuilder()
                 .setRequestId(id() + "-" + UUID.randomUUID())
                 .setResource(resource())
+                // A gateway that has not been upgraded yet issues tokens without it.
+                .setClientOs(content.getString("os", ""))
                 .setSession(content.getString("session"))
                 .setReconnect(content.getBoolean("reconnect"));
     }

@@ -105,6 +105,7 @@ final class LaunchRoutes {
     private static AssignSessionRequest.Builder request(Exchange exchange, UserResource resource) {
         return AssignSessionRequest.newBuilder()
                 .setResource(resource.getResource())
+                .setClientOs(UserAgent.operatingSystem(exchange))
                 .setSession(exchange.optionalText("session").orElse(""))
                 .setReconnect(exchange.flag("reconnect"));
     }

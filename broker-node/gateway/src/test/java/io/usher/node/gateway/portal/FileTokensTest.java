@@ -271,6 +271,7 @@ class FileTokensTest {
         InetAddress client = InetAddresses.forString("2001:db8:1111:2222:3333:4444:5555:6666");
         AssignSessionRequest request = AssignSessionRequest.newBuilder()
                 .setResource("resources/" + "r".repeat(63))
+                .setClientOs("ChromeOS")
                 .setSession("sessions/s-" + Long.MAX_VALUE + "-" + Integer.MAX_VALUE)
                 .build();
 

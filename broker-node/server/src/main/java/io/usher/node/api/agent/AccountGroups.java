@@ -8,6 +8,7 @@ import io.usher.core.model.security.SignIn;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.call.Call;
 import io.usher.node.replication.Freshness;
+import io.usher.proto.v1.GetAccountGroupsResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,13 +18,21 @@ final class AccountGroups {
 
     private AccountGroups() {}
 
-    static CompletionStage<List<String>> of(Call call, List<BrokerAgents> brokers, SignIn signIn, ResourceId resource) {
+    static CompletionStage<GetAccountGroupsResponse> of(
+            Call call, List<BrokerAgents> brokers, SignIn signIn, ResourceId resource) {
         return call.read(Freshness.LINEARIZABLE, view -> poolsToAsk(view, signIn, resource))
                 .thenCompose(pools -> pools.value().isEmpty()
-                        ? CompletableFuture.completedFuture(signIn.claims().groups().stream()
-                                .map(GroupName::value)
-                                .toList())
-                        : HostPasswordCheck.groups(call, brokers, signIn.user(), pools.value()));
+                        ? CompletableFuture.completedFuture(GetAccountGroupsResponse.newBuilder()
+                                .addAllGroups(signIn.claims().groups().stream()
+                                        .map(GroupName::value)
+                                        .toList())
+                                .setGroupsUnknown(!signIn.claims().areGroupsKnown())
+                                .build())
+                        : HostPasswordCheck.groups(call, brokers, signIn.user(), pools.value())
+                                .thenApply(groups -> GetAccountGroupsResponse.newBuilder()
+                                        .addAllGroups(groups)
+                                        .setGroupsUnknown(groups.isEmpty())
+                                        .build()));
     }
 
     /** Returns none if the groups of the sign-in count. */

@@ -132,10 +132,7 @@ public final class LogonGrpc extends LogonServiceGrpc.LogonServiceImplBase {
         calls.answer(observer, call -> {
             ResourceId resource = new FieldChecks().required("resource", () -> Names.resource(request.getResource()));
             return signIn(call, request.getSignInTokenSha256())
-                    .thenCompose(signIn -> AccountGroups.of(call, brokers.get(), signIn, resource))
-                    .thenApply(groups -> GetAccountGroupsResponse.newBuilder()
-                            .addAllGroups(groups)
-                            .build());
+                    .thenCompose(signIn -> AccountGroups.of(call, brokers.get(), signIn, resource));
         });
     }
 
