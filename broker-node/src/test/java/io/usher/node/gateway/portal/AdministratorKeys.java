@@ -33,6 +33,7 @@ final class AdministratorKeys implements AutoCloseable {
                 "alice",
                 "login " + broker.address() + " --ca " + alice.authority() + " --cert " + alice.clientCertificate()
                         + " --key " + alice.clientKey());
+        usher("alice", "role grant admin cn:alice");
         usher("desk", "login " + token("alice", "vera --role admin"));
         usher("laptop", "login " + token("alice", "Vera"));
         usher("phone", "login " + token("alice", "vera"));
