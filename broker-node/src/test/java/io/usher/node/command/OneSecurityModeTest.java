@@ -168,6 +168,30 @@ class OneSecurityModeTest {
         assertThat(changes()).isEmpty();
     }
 
+    @Test
+    void usersOfAnotherDomainAreNamedWithTheCommandThatMakesThemTheSitesOwn() throws IOException {
+        usher("role grant admin cn:boss");
+        usher("role grant operator user:vera");
+        signIn("a", "vera@corp.example");
+        signIn("b", "otto");
+        upgrade();
+        String command = "site config set site.user-domains=keep site.domain-aliases=corp=corp.example,=corp.example";
+        assertThat(changes())
+                .anyMatch(text -> text.contains("(vera@corp.example)") && text.contains("'usher " + command + "'"))
+                .anyMatch(text -> text.contains("'usher role grant operator user:vera@corp.example'"));
+
+        usher(command);
+
+        assertThat(changes()).isEmpty();
+    }
+
+    private void signIn(String token, String user) {
+        List<GroupName> groups = List.of(new GroupName("staff"));
+        broker.commit(new CreateSignIn(
+                token.repeat(64),
+                new SignInClaims(new UserName(user), groups, SignInMethod.DIRECTORY, "", List.of(), List.of())));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void filesWithTheOldKeysChangeNothing(boolean value) throws IOException {

@@ -10,6 +10,7 @@ import org.junit.platform.suite.api.Suite;
     ConsoleStories.class,
     DeviceStories.class,
     DegradedStories.class,
+    DomainStories.class,
     FirstLogonStories.class,
     MachineChangeStories.class,
     PackageStories.class,

@@ -161,6 +161,9 @@ class HostFeatureStories {
 
     @Test
     void takesNamesWithADomainForTheAccountOfTheHost() {
+        site.change(
+                "site config set site.user-domains=keep site.domain-aliases=CORP=corp.example,=corp.example",
+                "site config set site.user-domains=drop --yes");
         Desktop first = site.open(ALICE, h1, site.assign("--user=CORP\\Alice desktop"));
         site.leave(first);
 

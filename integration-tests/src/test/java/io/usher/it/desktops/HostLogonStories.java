@@ -67,7 +67,7 @@ class HostLogonStories {
 
     @Test
     void pamChecksPasswordsAndAccounts() {
-        CheckPasswordResponse alice = check("Alice@corp.example", ALICE.password());
+        CheckPasswordResponse alice = check("Alice", ALICE.password());
         assertThat(alice.getAccount()).isEqualTo("alice");
         assertThat(alice.getGroupsList()).containsExactly("alice");
         assertThat(check("alice", "wrong").getAccepted()).isFalse();

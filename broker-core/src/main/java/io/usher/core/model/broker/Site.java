@@ -11,6 +11,7 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.security.SecuritySettings;
 import io.usher.core.model.security.SiteDomain;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One Raft group: the unit of consensus, isolation and scale.
@@ -92,10 +93,10 @@ public record Site(
      */
     public Site withDomainOr(Optional<SiteDomain> reported) {
         SiteConfig present = config.orElse(SiteConfig.NONE);
-        Optional<SiteDomain> own = domain.or(() -> SiteDomain.of(present))
-                .or(() -> reported)
-                .map(first -> first.withShortNameIn(present))
-                .map(first -> reported.map(first::completedBy).orElse(first));
+        Optional<SiteDomain> own = Stream.of(domain, SiteDomain.of(present), reported)
+                .flatMap(Optional::stream)
+                .reduce(SiteDomain::completedBy)
+                .map(first -> first.withShortNameIn(present));
         return new Site(
                 id, displayName, settings, featureLevel, security, branding, sharedAddress, config, own, changed);
     }

@@ -74,8 +74,11 @@ public record SiteDomain(String name, String shortName) {
                 .reduce(this, SiteDomain::completedBy);
     }
 
-    /** This domain, with the short name of a report about it if it has none. */
+    /** This domain, with the short name or the DNS name that it lacks if a report about it has that. */
     public SiteDomain completedBy(SiteDomain reported) {
+        if (name.indexOf('.') < 0 && reported.name.startsWith(name + ".")) {
+            return new SiteDomain(reported.name, name);
+        }
         return shortName.isEmpty() && reported.name.equals(name) ? reported : this;
     }
 

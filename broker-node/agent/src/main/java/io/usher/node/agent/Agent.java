@@ -239,7 +239,7 @@ public final class Agent implements AutoCloseable {
                 redemptions.decideAboutEarlyTickets();
             }
             case BROKERS -> brokers.learn(message.getBrokers());
-            case USER_NAMES -> presence.name(SiteNames.of(message.getUserNames()));
+            case USER_NAMES -> presence.name(SiteNames.of(message.getUserNames(), registration.domain()));
             case REGISTER_AGAIN -> registerAgain(message.getRegisterAgain());
             case QUESTION ->
                 link.ifPresent(to -> to.answerWith(parts.questions().answer(message.getQuestion(), presence, helpers)));
@@ -265,7 +265,7 @@ public final class Agent implements AutoCloseable {
         redemptions.decideAboutEarlyTickets();
         brokers.succeeded();
         brokers.learn(registered.getBrokers());
-        presence.name(SiteNames.of(registered));
+        presence.name(SiteNames.of(registered, registration.domain()));
         pings.setInterval(registered.getPingInterval());
         registeredAt = heardAt;
         isRegistered = true;

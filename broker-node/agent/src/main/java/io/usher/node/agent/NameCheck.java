@@ -6,16 +6,14 @@ import io.usher.core.model.security.UserDomains;
 import io.usher.core.model.security.UserName;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Checks that the user names of the host match the site's settings for domains. If they do not, users do not get back
- * to their desktops, or get to that of another user. Each pair of names is logged once. Used by the loop alone.
+ * to their desktops. Each pair of names is logged once. Used by the loop alone.
  */
 final class NameCheck {
 
@@ -43,7 +41,6 @@ final class NameCheck {
      * @param shown users of desktops, as the host names them
      */
     void look(NameForm names, Collection<String> arriving, Collection<UserName> shown) {
-        Map<String, String> known = new TreeMap<>();
         for (UserName user : shown) {
             String name = NameForm.lowerCase(user.value());
             arriving.stream()
@@ -52,13 +49,8 @@ final class NameCheck {
                     // Users of two domains that the site keeps apart are two users.
                     .filter(other -> !areOfTwoDomains(names.user(other), names.user(name)))
                     .forEach(other -> tell("has user '" + name + "' where brokers send '" + other
-                            + "', and the site treats them as two users: configure the user domains, see 'usher"
-                            + " site config show site -o wide'"));
-            String other = known.putIfAbsent(names.user(name), name);
-            if (other != null && areOfTwoDomains(other, name)) {
-                tell("has users '" + other + "' and '" + name + "', and the site treats them as one user: if they"
-                        + " are different users, run 'usher site config set site.user-domains=keep'");
-            }
+                            + "', and the site treats them as two users: if they are one, name the site's domain in"
+                            + " site.domain-aliases, see 'usher site config show site -o wide'"));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.usher.node.agent;
 
+import io.usher.core.model.security.SiteDomain;
+import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.telemetry.BuildVersion;
@@ -12,8 +14,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * The message with which an agent registers its host. During the life of an agent, only the endpoint, the limit of the
- * session host and the state of the session helper change in it. Used by the loop alone.
+ * The message with which an agent registers its host. During the life of an agent, only the endpoint, the domain, the
+ * limit of the session host and the state of the session helper change in it. Used by the loop alone.
  */
 final class RegistrationMessage {
     private final ConnectRequest.Register constant;
@@ -21,7 +23,8 @@ final class RegistrationMessage {
     private final SessionSource sessions;
     private final SessionHelpers helpers;
     private final Optional<UseRecord> record;
-    private boolean isMemoryWanted;
+    private final Supplier<Optional<SiteDomain>> domain;
+    private boolean isDue;
     private ConnectRequest.Register sent = ConnectRequest.Register.getDefaultInstance();
 
     private RegistrationMessage(
@@ -29,7 +32,9 @@ final class RegistrationMessage {
             Supplier<String> endpoint,
             SessionSource sessions,
             SessionHelpers helpers,
-            Optional<UseRecord> record) {
+            Optional<UseRecord> record,
+            Supplier<Optional<SiteDomain>> domain) {
+        this.domain = domain;
         this.record = record;
         this.constant = constant;
         this.endpoint = endpoint;
@@ -55,13 +60,14 @@ final class RegistrationMessage {
                 host.endpoint(),
                 parts.sessions(),
                 helpers,
-                settings.useRecord().map(file -> new UseRecord(file, disk)));
+                settings.useRecord().map(file -> new UseRecord(file, disk)),
+                () -> parts.questions().logons().flatMap(LogonAnswers::domain));
     }
 
     /** Returns the message to send now. */
     ConnectRequest message() {
         sent = current();
-        isMemoryWanted = false;
+        isDue = false;
         ConnectRequest.Register.Builder register = sent.toBuilder();
         record.map(UseRecord::report).ifPresent(register::setMemory);
         return ConnectRequest.newBuilder().setRegister(register).build();
@@ -69,12 +75,21 @@ final class RegistrationMessage {
 
     /** Remembers what a message of the brokers says about the host. */
     void heard(ConnectResponse message) {
+        // The site may have just reached the level at which it takes the domain.
+        isDue |= message.hasUserNames()
+                && sent.hasAccountDomain()
+                && SiteNames.of(message.getUserNames(), Optional.empty()).awaitsDomain();
         if (record.isPresent() && message.hasRegistered()) {
             record.get().registered(message.getRegistered());
         } else if (record.isPresent() && message.hasInventoryTaken()) {
             record.get().inventoryTaken(message.getInventoryTaken());
-            isMemoryWanted = message.getInventoryTaken().getFiles().getMemoryWanted();
+            isDue |= message.getInventoryTaken().getFiles().getMemoryWanted();
         }
+    }
+
+    /** Returns the domain to which the host has been joined. */
+    Optional<SiteDomain> domain() {
+        return domain.get();
     }
 
     void observed(List<ObservedSession> shown) {
@@ -83,11 +98,14 @@ final class RegistrationMessage {
 
     /** Whether the host has changed since the brokers got the message. */
     boolean isOutdated() {
-        return isMemoryWanted || !current().equals(sent);
+        return isDue || !current().equals(sent);
     }
 
     private ConnectRequest.Register current() {
-        return helpers.describe(constant.toBuilder())
+        ConnectRequest.Register.Builder register = constant.toBuilder();
+        domain().ifPresent(own ->
+                register.getAccountDomainBuilder().setName(own.name()).setShortName(own.shortName()));
+        return helpers.describe(register)
                 .setEndpoint(endpoint.get())
                 .setSessionLimit(sessions.sessionLimit())
                 .build();

@@ -30,14 +30,6 @@ class NameCheckTest {
     }
 
     @Test
-    void warnsOfTwoDomainsWhoseUsersAreTakenForOne() {
-        look(DROPPED, List.of(), "vera@corp.example", "PARTNER\\vera");
-
-        assertThat(warnings).hasSize(1);
-        assertThat(warnings.get(0)).contains("site config set site.user-domains=keep");
-    }
-
-    @Test
     void saysNothingWhereNamesFit() {
         NameForm mapped = new NameForm(false, new UserDomains(true, List.of(new DomainAlias("", "corp.example"))));
 

@@ -36,11 +36,13 @@ import io.usher.node.api.mapping.RoleMapping;
 import io.usher.node.api.mapping.Times;
 import io.usher.node.api.mapping.UserFacts;
 import io.usher.node.api.signin.RemovedMethods;
+import io.usher.node.api.signin.ReportedDomain;
 import io.usher.node.api.signin.SignInFields;
 import io.usher.node.api.signin.SignInUse;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
 import io.usher.node.wire.SignInToken;
+import io.usher.proto.v1.AccountDomain;
 import io.usher.proto.v1.ConfirmSignInRequest;
 import io.usher.proto.v1.ConfirmSignInResponse;
 import io.usher.proto.v1.CreateSignInRequest;
@@ -96,7 +98,9 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
                                 call.names().user(command.claims().user()),
                                 command.source().orElseThrow().clientAddress()));
             }
-            return create(call, command, request)
+            return ReportedDomain.adopt(
+                            call, isPortal ? request.getAccountDomain() : AccountDomain.getDefaultInstance())
+                    .thenCompose(adopted -> create(call, command, request))
                     .thenApply(found -> CreateSignInResponse.newBuilder()
                             .setHeader(call.header(found))
                             .setSignIn(toProto(requireSame(required(found), command), isPortal))

@@ -13,6 +13,7 @@ import io.usher.core.model.security.SecuritySettings;
 import io.usher.core.model.security.SiteDomain;
 import io.usher.node.api.agent.HostAccountRechecks;
 import io.usher.proto.v1.CheckPasswordResponse;
+import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectRequest.Answer.Outcome;
 import io.usher.proto.v1.ConnectResponse.Question;
 import io.usher.proto.v1.FilterEffect;
@@ -39,6 +40,21 @@ class HostVouchingTest extends SignedInSite {
         assertThat(check("vera@corp.example").getHost()).isEqualTo("hosts/lab-1");
         assertThat(check("vera@partner.example")).isEqualTo(CheckPasswordResponse.getDefaultInstance());
         assertThat(check("mallory")).isEqualTo(CheckPasswordResponse.getDefaultInstance());
+    }
+
+    @Test
+    void aPasswordGoesToNoHostThatLacksTheAccount() {
+        agents.answers.put(
+                "lab-1",
+                Answer.newBuilder()
+                        .setOutcome(Answer.Outcome.OUTCOME_UNKNOWN_ACCOUNT)
+                        .build());
+        agents.answers.put("office-1", accepted("vera"));
+
+        assertThat(check("vera").getHost()).isEqualTo("hosts/office-1");
+        assertThat(agents.questions)
+                .extracting(Question::getNameOnly, Question::hasCheckPassword)
+                .containsExactly(tuple(true, false), tuple(true, false), tuple(false, true));
     }
 
     @Test

@@ -50,7 +50,7 @@ class StaffRolesTest {
     @CsvSource({
         "user:vera, ADMIN",
         "user:corp\\vera, OPERATOR",
-        "user:*@corp.example, AUDITOR",
+        "user:v*@corp.example, AUDITOR",
         "group:it@corp.example, REPORTER",
         "group:it, ADMIN"
     })

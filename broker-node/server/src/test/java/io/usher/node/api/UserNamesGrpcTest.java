@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Duration;
 import com.google.protobuf.FieldMask;
 import io.grpc.Status.Code;
+import io.usher.core.command.UpdateSiteConfig;
+import io.usher.core.model.broker.ConfigEntry;
 import io.usher.core.model.security.Role;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.caller.Identity;
+import io.usher.node.api.security.SecurityWarnings;
+import io.usher.node.replication.Deadline;
+import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.AuditServiceGrpc;
+import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse.MessageCase;
 import io.usher.proto.v1.DomainAlias;
 import io.usher.proto.v1.FilterEffect;
@@ -27,6 +33,7 @@ import io.usher.proto.v1.UpdateResourceRequest;
 import io.usher.proto.v1.UpdateSiteRequest;
 import io.usher.proto.v1.UserDomains;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -142,6 +149,38 @@ class UserNamesGrpcTest {
                         .listSessions(ListSessionsRequest.getDefaultInstance())
                         .getSessionsList())
                 .hasSize(1);
+    }
+
+    @Test
+    void aSiteWithoutADomainTakesThatOfTheFirstHostAndWarnsOfAProviderWithAnother() {
+        try (ApiFixture fresh = new ApiFixture().furnish()) {
+            for (String domain : List.of("Corp.Example", "partner.example")) {
+                ConnectRequest.Builder message =
+                        FakeAgent.registration("h" + domain.length(), "pools/office", "first").toBuilder();
+                message.getRegisterBuilder().getAccountDomainBuilder().setName(domain);
+                new FakeAgent(fresh).say(message.build());
+            }
+            fresh.broker.apply(new UpdateSiteConfig(
+                    Optional.empty(),
+                    List.of(new ConfigEntry("sign-in.oidc.domains", List.of("corp.test"), "")),
+                    1,
+                    List.of()));
+
+            assertThat(fresh.site()
+                            .getSite(GetSiteRequest.getDefaultInstance())
+                            .getSite()
+                            .getOwnDomain())
+                    .isEqualTo("corp.example");
+            assertThat(fresh.broker
+                            .read(
+                                    Freshness.STALE,
+                                    Deadline.after(java.time.Duration.ofSeconds(5)),
+                                    SecurityWarnings::of)
+                            .toCompletableFuture()
+                            .join()
+                            .value())
+                    .anyMatch(warning -> warning.text().contains("=corp.example,corp.test=corp.example'"));
+        }
     }
 
     @Test

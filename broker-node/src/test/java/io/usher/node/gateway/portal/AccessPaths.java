@@ -73,17 +73,20 @@ final class AccessPaths implements AutoCloseable {
         site.broker.usher("role grant operator user:sharing");
         for (Way way : Way.values()) {
             site.addAccount(way.user());
-            cookies.put(
-                    way,
-                    PortalFixture.cookie(
-                            send(way, "sign-in", JsonObject.of("user", way.user(), "password", MemorySite.PASSWORD)),
-                            "usher"));
+            signIn(way, way.user());
         }
         String file = post(Way.TUNNEL, "rdp-file", JsonObject.of("resource", "desk"))
                 .orElseThrow()
                 .getString("file");
         fileToken = file.substring(file.lastIndexOf(':') + 1).strip();
         watchedSession = site.openShareableDesktop();
+    }
+
+    void signIn(Way way, String user) throws Exception {
+        cookies.put(
+                way,
+                PortalFixture.cookie(
+                        send(way, "sign-in", JsonObject.of("user", user, "password", MemorySite.PASSWORD)), "usher"));
     }
 
     void restartWithoutDirectory() throws IOException {

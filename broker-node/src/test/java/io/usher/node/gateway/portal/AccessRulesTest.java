@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,6 +136,23 @@ class AccessRulesTest {
                 .isEqualTo(expected.stream()
                         .map(cell -> cell.replaceAll(".*, ", ""))
                         .toList());
+    }
+
+    @Test
+    void aRenamedAccountKeepsItsRoleAndStaysDenied(@TempDir Path folder) throws Exception {
+        try (AccessPaths paths = new AccessPaths(folder)) {
+            MemorySite site = paths.site;
+            site.broker.usher("resource update desk --yes --rule=out:deny;user=sharing");
+            site.renameAccount("sharing", "helper");
+
+            paths.signIn(Way.TAB, "helper");
+
+            assertThat(paths.connect(Way.TAB)).isEmpty();
+            assertThat(site.broker.usher("role list")).contains("user:helper").doesNotContain("user:sharing");
+            assertThat(site.broker.usher("audit list")).contains("users/helper");
+            // The directory is in the gateway's file, so the portal has told its domain.
+            assertThat(site.broker.usher("site get -o wide")).contains("drop example");
+        }
     }
 
     private static List<String> documented(Reason reason) throws IOException {

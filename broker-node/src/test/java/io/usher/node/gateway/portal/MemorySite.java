@@ -119,6 +119,10 @@ final class MemorySite implements AutoCloseable {
         directory.modify(name(user), new Modification(ModificationType.ADD, "shadowExpire", "1"));
     }
 
+    void renameAccount(String user, String newName) throws LDAPException {
+        directory.modifyDN(name(user), "uid=" + newName, true);
+    }
+
     void removeAccount(String user) throws LDAPException {
         directory.delete(name(user));
     }

@@ -37,7 +37,9 @@ final class AccountDomain {
         return Optional.ofNullable(sssd.get("sssd/default_domain_suffix"))
                 .or(() -> domains.stream()
                         .filter(domain -> domains.size() == 1 || hasShortNames(sssd, domain))
-                        .findFirst())
+                        .findFirst()
+                        // A label such as "default" that appears in no name says nothing about the domain.
+                        .filter(domain -> domain.contains(".") || !hasShortNames(sssd, domain)))
                 .flatMap(domain -> SiteDomain.of(domain, ""));
     }
 

@@ -178,7 +178,7 @@ public final class LogonAnswers {
             answer = on(
                     checking, question.getCheckPassword().getUser(), () -> check(question.getCheckPassword(), names));
         } else if (question.hasCheckAccount() && checksPasswords()) {
-            answer = on(checking, question.getCheckAccount(), () -> checkAccount(question.getCheckAccount(), names));
+            answer = on(checking, question.getCheckAccount(), () -> checkAccount(question, names));
         } else {
             answer = CompletableFuture.completedFuture(
                     failure(Outcome.OUTCOME_IMPOSSIBLE, "its agent does not support this request"));
@@ -240,11 +240,12 @@ public final class LogonAnswers {
         return accepted(accepted.get());
     }
 
-    private Answer.Builder checkAccount(String user, NameForm names) throws IOException {
+    private Answer.Builder checkAccount(Question question, NameForm names) throws IOException {
         Accounts known = accounts.orElseThrow();
-        Optional<Account> found = known.of(user, names);
-        if (found.isEmpty()) {
-            return Answer.newBuilder().setOutcome(Outcome.OUTCOME_UNKNOWN_ACCOUNT);
+        Optional<Account> found = known.of(question.getCheckAccount(), names);
+        if (found.isEmpty() || question.getNameOnly()) {
+            return Answer.newBuilder()
+                    .setOutcome(found.isEmpty() ? Outcome.OUTCOME_UNKNOWN_ACCOUNT : Outcome.OUTCOME_DONE);
         }
         Account account = found.get();
         // PAM only where nothing else can tell: its account check also resets the count of pam_faillock.

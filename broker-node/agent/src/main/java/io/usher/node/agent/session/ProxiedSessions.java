@@ -2,6 +2,7 @@ package io.usher.node.agent.session;
 
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.SiteDomain;
 import io.usher.core.model.security.UserName;
 import java.time.Duration;
 import java.time.Instant;
@@ -129,7 +130,7 @@ public final class ProxiedSessions implements SessionSource {
      * @return the number of sessions that remain an estimate for that reason
      */
     public synchronized int reconcile(LoggedOnUsers list, NameForm siteNames) {
-        names = siteNames;
+        names = siteNames.awaitsDomain() ? inOnlyDomain(list).orElse(siteNames) : siteNames;
         Map<String, Boolean> listed = new HashMap<>();
         list.connected()
                 .forEach((user, isConnected) -> listed.merge(names.user(user), isConnected, Boolean::logicalOr));
@@ -150,10 +151,25 @@ public final class ProxiedSessions implements SessionSource {
         int unlisted = (int)
                 sessions.values().stream().filter(known -> !known.wasListed).count();
         if (unlisted == 0) {
-            unknown.forEach(user -> add(names.spelled(user)));
+            unknown.forEach(
+                    user -> add(siteNames.awaitsDomain() ? new UserName(names.user(user)) : names.spelled(user)));
             confirm(listed, list.asOf());
         }
         return unlisted;
+    }
+
+    /**
+     * Windows lists every user with a domain, which may be just the host's own name. If it is the same for all, and the
+     * site has none, it is that of the names without one. The host asks for the password in any case.
+     */
+    private static Optional<NameForm> inOnlyDomain(LoggedOnUsers list) {
+        List<Optional<SiteDomain>> domains = list.connected().keySet().stream()
+                .map(user -> SiteDomain.ofUser(user.value()))
+                .distinct()
+                .toList();
+        return domains.size() == 1
+                ? domains.getFirst().map(only -> NameForm.distinct(only.aliases()))
+                : Optional.empty();
     }
 
     private Collection<UserName> withoutSession(LoggedOnUsers list) {

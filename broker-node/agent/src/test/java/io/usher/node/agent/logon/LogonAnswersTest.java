@@ -3,6 +3,7 @@ package io.usher.node.agent.logon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.SiteDomain;
 import io.usher.core.model.security.UserDomains;
 import io.usher.core.model.security.UserName;
 import io.usher.node.process.BootClock;
@@ -40,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class LogonAnswersTest {
 
-    private static final NameForm NAMES = new NameForm(false, UserDomains.DROPPED);
+    private static final NameForm NAMES = NameForm.distinct(new SiteDomain("corp.example", "").aliases());
     private static final Optional<UserName> VERAS_DESKTOP = Optional.of(new UserName("vera"));
     private static final Path PROGRAM =
             SourceTree.resolve("broker-node/src/main/dist/lib").resolve(PamRule.PROGRAM);
@@ -53,7 +54,8 @@ class LogonAnswersTest {
     @TempDir
     private Path folder;
 
-    private final FakeAccounts accounts = new FakeAccounts("vera", "Otto", "Twin", "twin", "ida@corp.example");
+    private final FakeAccounts accounts =
+            new FakeAccounts("vera", "Otto", "Twin", "twin", "ida@corp.example", "ida@partner.example");
     private volatile Duration shift = Duration.ZERO;
     private boolean reusesPassword = true;
     private LogonAnswers logons;
@@ -82,6 +84,8 @@ class LogonAnswersTest {
         "corp\\vera,vera",
         "otto,Otto",
         "ida@corp.example,ida@corp.example",
+        "ida,ida@corp.example",
+        "vera@partner.example,vera@partner.example",
         "stranger,stranger"
     })
     void namesTheAccountAsTheHostWritesIt(String user, String account) {
@@ -98,6 +102,22 @@ class LogonAnswersTest {
                         .getLogon()
                         .getAccount())
                 .isEqualTo("vera");
+    }
+
+    /** The second rule is that of a site whose upgrade has not finished. */
+    @Test
+    void aOneTimePasswordIsNeverForTheNamesakeInAnotherDomain() {
+        accounts.disabledInDirectory.putAll(Map.of("ida@corp.example", false, "ida@partner.example", false));
+        for (NameForm names : List.of(NAMES, new NameForm(false, UserDomains.DROPPED))) {
+            PrepareLogonResponse logon = logons.answer(
+                            logon("ida@partner.example"), names, Optional.of(new UserName("ida@corp.example")))
+                    .toCompletableFuture()
+                    .join()
+                    .getLogon();
+
+            assertThat(logon.getOneTimePassword().isEmpty())
+                    .isEqualTo(logon.getAccount().equals("ida@corp.example"));
+        }
     }
 
     @Test

@@ -88,6 +88,14 @@ class ProxiedSessionsTest {
     }
 
     @Test
+    void aSiteWithoutADomainTakesTheOnlyOneOfTheHost() {
+        names = NameForm.distinct(UserDomains.DROPPED);
+        visit("vera");
+        assertThat(after(60, Map.of("corp\\vera", false, "corp\\otto", true)))
+                .containsExactly("otto ACTIVE", "vera DISCONNECTED");
+    }
+
+    @Test
     void theLongestNameGetsAValidKey() {
         assertThat(after(5, Map.of("a".repeat(UserName.MAX_LENGTH), true))).hasSize(1);
     }

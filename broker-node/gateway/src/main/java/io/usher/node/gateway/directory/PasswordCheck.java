@@ -13,6 +13,7 @@ import io.usher.node.gateway.directory.DirectorySettings.SearchAccount;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
 
 /** One check on one server: finds the person's entry, binds as that entry, and reads its groups. */
 final class PasswordCheck {
+    /** The permanent id of an entry in Active Directory, in OpenLDAP, and in 389 Directory Server and FreeIPA. */
+    private static final List<String> IDS = List.of("objectGUID", "entryUUID", "nsUniqueId");
+
     private final DirectorySettings settings;
     private final ServerConnection server;
     private final String user;
@@ -95,6 +99,11 @@ final class PasswordCheck {
         GroupSearch groups = new GroupSearch(server, settings.base(), entry);
         return new Person(
                 name(entry, nameAttribute(isActiveDirectory)),
+                IDS.stream()
+                        .filter(entry::hasAttribute)
+                        .findFirst()
+                        .map(id -> HexFormat.of().formatHex(entry.getAttributeValueBytes(id)))
+                        .orElse(""),
                 isActiveDirectory ? groups.inActiveDirectory() : groups.byWalk());
     }
 
@@ -205,7 +214,7 @@ final class PasswordCheck {
         try {
             String[] wanted = Stream.concat(
                             Stream.of(attribute, "uid", "gidNumber", "objectSid", "primaryGroupID"),
-                            AccountStatus.ATTRIBUTES.stream())
+                            Stream.concat(IDS.stream(), AccountStatus.ATTRIBUTES.stream()))
                     .toArray(String[]::new);
             found = server.search(settings.base(), name, 2, wanted);
         } catch (LDAPException e) {

@@ -6,9 +6,10 @@ import java.util.List;
  * A person whose password the directory has accepted.
  *
  * @param name as the directory spells it
+ * @param id stays the same when the entry is renamed; empty if the directory shows none
  * @param groups names of all groups of the person, nested ones included, sorted
  */
-public record Person(String name, List<String> groups) {
+public record Person(String name, String id, List<String> groups) {
     public Person {
         groups = List.copyOf(groups);
     }

@@ -93,6 +93,7 @@ final class OidcRoutes {
                         .addAllGroups(person.groups())
                         .setMethod(SignIn.Method.METHOD_OPENID_CONNECT))
                 .setFollowsSiteConfig(methods.areOfSite())
+                .setAccountDomain(methods.domain())
                 .setProvider(provider)
                 .setSubject(person.subject());
         SignInSecrets secrets =

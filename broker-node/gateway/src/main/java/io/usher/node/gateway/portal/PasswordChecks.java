@@ -11,6 +11,7 @@ import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.site.SignInMethods;
 import io.usher.proto.v1.CheckPasswordRequest;
 import io.usher.proto.v1.CheckPasswordResponse;
+import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.SignIn;
 import io.vertx.core.Future;
@@ -56,10 +57,13 @@ final class PasswordChecks {
         try {
             return directory
                     .check(typed.user(), typed.password(), typed.newPassword(), account::set)
-                    .map(person -> PasswordVerdict.accepted(SignIn.newBuilder()
-                            .setUser(person.name())
-                            .addAllGroups(person.groups())
-                            .setMethod(SignIn.Method.METHOD_DIRECTORY)))
+                    .map(person -> PasswordVerdict.accepted(CreateSignInRequest.newBuilder()
+                            .setSignIn(SignIn.newBuilder()
+                                    .setUser(person.name())
+                                    .addAllGroups(person.groups())
+                                    .setMethod(SignIn.Method.METHOD_DIRECTORY))
+                            .setProvider("directory")
+                            .setSubject(person.id())))
                     .orElseGet(() -> PasswordVerdict.wrong(Objects.requireNonNull(account.get())));
         } catch (ExpiredPasswordException e) {
             // With the person's own account the directory has not told its name, but has just shown that it exists.

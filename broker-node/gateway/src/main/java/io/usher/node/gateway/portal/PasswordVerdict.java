@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal;
 
 import io.usher.node.gateway.directory.Restriction;
 import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.FinishSignInAttemptRequest.AccountProblem;
 import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
 import io.usher.proto.v1.SignIn;
@@ -20,16 +21,21 @@ import java.util.Optional;
 record PasswordVerdict(
         Outcome outcome,
         String account,
-        Future<SignIn.Builder> person,
+        Future<CreateSignInRequest.Builder> person,
         Optional<SignIn.Method> changeableBy,
         AccountProblem problem) {
 
-    private PasswordVerdict(Outcome outcome, String account, Future<SignIn.Builder> person) {
+    private PasswordVerdict(Outcome outcome, String account, Future<CreateSignInRequest.Builder> person) {
         this(outcome, account, person, Optional.empty(), AccountProblem.ACCOUNT_PROBLEM_UNSPECIFIED);
     }
 
     static PasswordVerdict accepted(SignIn.Builder person) {
-        return new PasswordVerdict(Outcome.OUTCOME_ACCEPTED, person.getUser(), Future.succeededFuture(person));
+        return accepted(CreateSignInRequest.newBuilder().setSignIn(person));
+    }
+
+    static PasswordVerdict accepted(CreateSignInRequest.Builder person) {
+        return new PasswordVerdict(
+                Outcome.OUTCOME_ACCEPTED, person.getSignIn().getUser(), Future.succeededFuture(person));
     }
 
     static PasswordVerdict wrong(String account) {

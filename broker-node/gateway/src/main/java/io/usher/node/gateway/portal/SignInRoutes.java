@@ -156,7 +156,7 @@ final class SignInRoutes {
 
     private Future<Visitor> create(
             Exchange exchange,
-            SignIn.Builder person,
+            CreateSignInRequest.Builder person,
             Credentials typed,
             Optional<Visitor> expired,
             SignInMethods methods) {
@@ -164,17 +164,19 @@ final class SignInRoutes {
         return cookies.create(
                 exchange,
                 request(methods)
-                        .setSignIn(person)
+                        .mergeFrom(person.build())
                         .setPasswordChanged(isChanged)
                         .setExpiredToken(expired.map(Visitor::token).orElse("")),
                 SignInSecrets.ofPassword(isChanged ? typed.newPassword() : typed.password(), methods.ofPassword()),
-                CheckCredential.ofName(person.getMethod() == SignIn.Method.METHOD_DIRECTORY ? typed.user() : ""),
+                CheckCredential.ofName(
+                        person.getSignIn().getMethod() == SignIn.Method.METHOD_DIRECTORY ? typed.user() : ""),
                 List.of());
     }
 
     private static CreateSignInRequest.Builder request(SignInMethods methods) {
-        CreateSignInRequest.Builder request =
-                CreateSignInRequest.newBuilder().setFollowsSiteConfig(methods.areOfSite());
+        CreateSignInRequest.Builder request = CreateSignInRequest.newBuilder()
+                .setFollowsSiteConfig(methods.areOfSite())
+                .setAccountDomain(methods.domain());
         methods.directory()
                 .ifPresent(directory -> directory
                         .settings()
@@ -183,7 +185,7 @@ final class SignInRoutes {
         return request;
     }
 
-    private Future<SignIn.Builder> counted(Exchange exchange, PasswordVerdict verdict) {
+    private Future<CreateSignInRequest.Builder> counted(Exchange exchange, PasswordVerdict verdict) {
         if (verdict.isWrong()) {
             metrics.passwordChecked(false);
             // Without the name: people type their password into the wrong field.

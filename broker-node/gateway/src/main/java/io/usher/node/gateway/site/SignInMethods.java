@@ -1,9 +1,11 @@
 package io.usher.node.gateway.site;
 
+import io.usher.core.model.security.SiteDomain;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.gateway.directory.DirectorySettings;
 import io.usher.node.oidc.OidcClient;
 import io.usher.node.oidc.OidcSettings;
+import io.usher.proto.v1.AccountDomain;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -27,6 +29,17 @@ public record SignInMethods(
     /** Whether nobody can sign in. */
     public boolean isEmpty() {
         return !takePasswords() && provider.isEmpty();
+    }
+
+    /** Returns the domain of the directory, or else the only one of the provider; without a name if there is none. */
+    public AccountDomain domain() {
+        Optional<String> name = directory
+                .map(known -> SiteDomain.ofEntry(known.settings().base()))
+                .filter(domain -> !domain.isEmpty())
+                .or(() -> provider.map(client -> client.settings().domains())
+                        .filter(domains -> domains.size() == 1)
+                        .map(List::getFirst));
+        return AccountDomain.newBuilder().setName(name.orElse("")).build();
     }
 
     /** Returns the directory servers that get a password which is typed now. */

@@ -63,14 +63,14 @@ class DirectoryTest {
 
     private static Optional<Person> check(DirectorySettings settings, String user, String password) throws Exception {
         try (Directory directory = new Directory(settings)) {
-            return directory.check(user, password);
+            return directory.check(user, password).map(found -> new Person(found.name(), "", found.groups()));
         }
     }
 
     @Test
     void knowsAPersonByEveryFormOfTheNameAndSpellsItItsOwnWay() throws Exception {
         for (String typed : List.of("vera", " VERA ", "CORP\\vera", "vera@corp.example")) {
-            assertThat(check(typed, "right")).as(typed).contains(new Person("Vera", List.of()));
+            assertThat(check(typed, "right")).as(typed).contains(new Person("Vera", "", List.of()));
         }
         server.add(TestDirectory.person("otto"), "uid: boss", "uid: otto", "userPassword: right");
         assertThat(check("boss", "right")).map(Person::name).contains("otto");
@@ -174,7 +174,7 @@ class DirectoryTest {
         server.user("Meier, Otto", "right").group("sales", "Meier, Otto");
         DirectorySettings direct = server.settings(new DirectBind("uid={user}," + BASE), server.address("ldap"));
 
-        assertThat(check(direct, "meier, otto", "right")).contains(new Person("Meier, Otto", List.of("sales")));
+        assertThat(check(direct, "meier, otto", "right")).contains(new Person("Meier, Otto", "", List.of("sales")));
         assertThat(binds).as("a one-time password is good for one bind").hasSize(1);
         assertThat(check(direct, "vera", "wrong")).isEmpty();
         assertThat(check(direct, "nobody", "right")).isEmpty();
@@ -272,7 +272,7 @@ class DirectoryTest {
         server.add("cn=a," + BASE, "sAMAccountName: Sales", "groupType: security", "chain: " + vera);
         server.add("cn=b," + BASE, "sAMAccountName: All", "groupType: security", "chain: cn=users," + BASE);
         server.add("cn=c," + BASE, "sAMAccountName: Newsletter", "groupType: distribution", "chain: " + vera);
-        Person expected = new Person("Vera", List.of("All", "Domain Users", "Sales"));
+        Person expected = new Person("Vera", "", List.of("All", "Domain Users", "Sales"));
         DirectorySettings direct = server.settings(new DirectBind("{user}@corp.example"), server.address("ldaps"));
 
         assertThat(check("CORP\\vera", "right")).contains(expected);

@@ -24,6 +24,7 @@ import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
 import io.usher.node.api.mapping.AgentMapping;
 import io.usher.node.api.mapping.MemoryMapping;
+import io.usher.node.api.signin.ReportedDomain;
 import io.usher.node.primary.PingAnswer;
 import io.usher.node.primary.PingSchedule;
 import io.usher.node.replication.Freshness;
@@ -231,7 +232,8 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
                         .inForce()
                         .<CompletionStage<Registered>>map(CompletableFuture::completedFuture)
                         .orElseGet(() -> commit(call, found.value().command())))
-                .thenCompose(this::begin);
+                .thenCompose(this::begin)
+                .thenCompose(begun -> ReportedDomain.adopt(call, register.getAccountDomain()));
     }
 
     private Checked check(RegisterHost command, BrokerView view) {

@@ -54,7 +54,7 @@ final class HostPasswordCheck {
     /**
      * A host, and the brokers that have a stream of its agent. A stream that the agent has left lasts for a lease.
      *
-     * @param isFirst whether it is the best host of its pool. Others get the password only if they have the account
+     * @param isFirst whether it is the best host of its pool
      */
     private record Choice(List<BrokerAgents> brokers, HostId host, boolean isFirst) {
         Choice first() {
@@ -163,17 +163,18 @@ final class HostPasswordCheck {
     }
 
     private CompletionStage<Answer> ask(Choice choice) {
-        if (choice.isFirst() || !question.hasCheckPassword()) {
+        if (!question.hasCheckPassword()) {
             return ask(choice, question);
         }
         Question lookUp = Question.newBuilder()
                 .setCheckAccount(question.getCheckPassword().getUser())
+                .setNameOnly(true)
                 .build();
-        // A host that does not answer must not turn every mistyped name into an outage.
-        return ask(choice, lookUp)
-                .thenCompose(found -> found.getOutcome() == Outcome.OUTCOME_DONE
-                        ? ask(choice, question)
-                        : CompletableFuture.completedFuture(UNKNOWN));
+        return ask(choice, lookUp).thenCompose(found -> switch (found.getOutcome()) {
+            case OUTCOME_DONE, OUTCOME_ACCOUNT_LOCKED -> ask(choice, question);
+            // A further host that does not answer must not turn every mistyped name into an outage.
+            default -> CompletableFuture.completedFuture(choice.isFirst() ? found : UNKNOWN);
+        });
     }
 
     private CompletionStage<Answer> ask(Choice choice, Question asked) {

@@ -33,7 +33,7 @@ record ProtectionEffects(Transition change, Findings found) {
                 change.before().siteSettings().userDomains().domainsKept()
                         && !change.after().siteSettings().userDomains().domainsKept(),
                 "user_domains",
-                "treats users of the same name in different domains as one, with the same sessions and desktops");
+                "gives names without a domain to the users of the site's own domain, with their sessions and desktops");
         configuration(change.before().config(), change.after().config());
     }
 

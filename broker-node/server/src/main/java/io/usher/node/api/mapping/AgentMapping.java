@@ -248,6 +248,7 @@ public final class AgentMapping {
         return ConnectResponse.UserNames.newBuilder()
                 .setUserDomains(DomainMapping.toProto(names.domains()))
                 .addAllDomainAliases(DomainMapping.aliases(names.domains()))
+                .setDistinct(names.distinct())
                 .build();
     }
 

@@ -6,6 +6,7 @@ import io.usher.core.model.host.HostPolicy;
 import io.usher.core.model.pool.ClientZone;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.SessionTimeouts;
+import io.usher.core.model.security.SiteDomain;
 import io.usher.core.model.security.UserDomains;
 import io.usher.core.model.session.ReconnectMatch;
 import io.usher.core.model.session.UserLimit;
@@ -93,6 +94,7 @@ public final class SiteMapping {
                 .setHostWeight(hosts.weight().orElse(0))
                 .setMaxSessionsPerHost(hosts.maxSessions().orElse(0))
                 .addAllClientZones(LabelMapping.zonesToProto(site.settings().clientZones()))
+                .setOwnDomain(site.domain().map(SiteDomain::name).orElse(""))
                 .setUserDomains(DomainMapping.toProto(site.settings().userDomains()))
                 .addAllDomainAliases(DomainMapping.aliases(site.settings().userDomains()))
                 .setFeatureLevel(site.featureLevel().value())

@@ -22,7 +22,7 @@ public final class SecurityWarnings {
     }
 
     private static List<String> settings(BrokerView view) {
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(DomainWarnings.of(view));
         if (view.roles().rolesOf(List.of("ou:gateways")).contains(Role.PORTAL)) {
             warnings.add("every gateway has the role portal, and so can sign in as any user; run 'usher role grant"
                     + " portal cn:NAME' for each existing portal, 'usher role grant portal ou:portals' for new"

@@ -3,15 +3,12 @@ package io.usher.node.api.security;
 import io.usher.core.decide.upgrade.AccessChange;
 import io.usher.core.decide.upgrade.AccessChanges;
 import io.usher.core.model.broker.FeatureLevel;
-import io.usher.core.model.security.SiteDomain;
 import io.usher.core.model.security.UserDomains;
 import io.usher.core.state.BrokerView;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Names those whose access an upgrade changes, each with the command that deals with it. */
 final class UpgradeWarnings {
@@ -72,22 +69,10 @@ final class UpgradeWarnings {
     }
 
     private static String separated(AccessChange change, UserDomains domains) {
-        UserDomains present = domains.own().isEmpty() ? new SiteDomain(change.subject(), "").aliases() : domains;
-        Stream<String> added = Stream.of(change.subject())
-                .filter(domain -> !domain.equals(present.own()))
-                .map(domain -> quoted(domain) + "=" + quoted(present.own()));
-        String aliases = Stream.concat(
-                        present.domainAliases().stream()
-                                .map(alias -> quoted(alias.alias()) + "=" + quoted(alias.domain())),
-                        added)
-                .collect(Collectors.joining(","));
         return "with the upgrade, the users of " + change.subject() + " (" + change.detail()
                 + ") lose the accounts, desktops, second factors and rules of the same names "
-                + (domains.own().isEmpty()
-                        ? "without a domain, unless a host reports that domain"
-                        : "in " + domains.own())
-                + "; if those are the same people, run 'usher site config set site.user-domains=keep site.domain-aliases="
-                + aliases + "'";
+                + DomainWarnings.where(domains) + "; if those are the same people, run "
+                + DomainWarnings.commandToJoin(change.subject(), domains);
     }
 
     private static String unknown(AccessChange change) {
@@ -109,7 +94,7 @@ final class UpgradeWarnings {
     }
 
     /** For a shell. Users can name groups, so a name must not be able to add to the command. */
-    private static String quoted(String name) {
-        return name.replaceAll("[^\\p{L}\\p{N}@:._-]", "\\\\$0");
+    static String quoted(String name) {
+        return name.replaceAll("[^\\p{L}\\p{N}@:=._-]", "\\\\$0");
     }
 }

@@ -27,7 +27,7 @@ const GENERAL = declared("Site", {
   displayName: {}, maxSessionsPerHost: {}, userSessionLimit: {},
   disconnectedTimeout: { hint: "Logs off a disconnected session after this time, such as 90m, 8h or 2d." },
   lingerTimeout: { hint: "The same for an application session that is disconnected or has no application open." },
-  userDomains: { ...ADVANCED, hint: "If they are ignored, vera, CORP\\vera and vera@corp.example are one user." },
+  userDomains: { ...ADVANCED, hint: "Drop: vera and vera@corp.example are one user in the site's own domain." },
   domainAliases: { ...ADVANCED, hint: "Such as “CORP=corp.example”, if domains are part of the name." },
   clientZones: { ...ADVANCED, hint: "Such as “10.1.0.0/16=east”. Hosts are in a zone by their label “zone”." }
 });

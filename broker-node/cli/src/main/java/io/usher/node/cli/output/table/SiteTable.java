@@ -5,6 +5,7 @@ import io.usher.node.cli.output.LabelText;
 import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.output.Wording;
 import io.usher.proto.v1.Site;
+import io.usher.proto.v1.UserDomains;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +40,12 @@ public final class SiteTable {
     /** As the options take them: {@code keep corp=corp.example}. */
     private static String userDomains(Site site) {
         return Stream.concat(
-                        Stream.of(Wording.word(site.getUserDomains())),
+                        Stream.of(
+                                        Wording.word(site.getUserDomains()),
+                                        site.getUserDomains() == UserDomains.USER_DOMAINS_KEEP
+                                                ? ""
+                                                : site.getOwnDomain())
+                                .filter(word -> !word.isEmpty()),
                         site.getDomainAliasesList().stream().map(alias -> alias.getAlias() + "=" + alias.getDomain()))
                 .collect(Collectors.joining(" "));
     }
