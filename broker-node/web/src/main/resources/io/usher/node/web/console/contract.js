@@ -473,7 +473,7 @@ export const MESSAGES = {
     "hostWeight": "number", "maxSessionsPerHost": "number", "pendingLogonLimit": "number", "reconnectMatch": "text",
     "userSessionLimit": "number", "overUserSessionLimit": "text", "lingerTimeout": "span",
     "disconnectedTimeout": "span", "featureLevel": "number", "clientZones": "ClientZone[]", "userDomains": "text",
-    "domainAliases": "DomainAlias[]",
+    "domainAliases": "DomainAlias[]", "ownDomain": "text",
   },
   "SiteCondition": {
     "type": "text", "severity": "text", "subjects": "text[]", "cause": "text", "remedy": "text", "startTime": "time",
@@ -839,7 +839,7 @@ export const SETTINGS = {
   "Site.userDomains": {
     label: "Domains in user names", default: "drop", option: "user-domains",
     constants: ["USER_DOMAINS_UNSPECIFIED","USER_DOMAINS_DROP","USER_DOMAINS_KEEP"],
-    comment: "Whether vera, CORP\\vera and vera@corp.example are one user. Keep domains if people in different domains share a name.",
+    comment: "With drop, vera, CORP\\vera and vera@corp.example are one user if corp.example is the site's own domain. With keep, only the aliases count. Users of other domains are different people in both cases.",
   },
   "Site.domainAliases": {
     option: "domain-alias", clearOption: "no-domain-aliases", label: "Domain aliases", max: "64", key: "domain-aliases",
