@@ -22,6 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -115,7 +116,7 @@ class AccessRulesTest {
     @EnumSource
     void everyWayDoesWhatTheManualSays(Reason reason) throws Exception {
         int site = List.of(Reason.values()).indexOf(reason);
-        List<String> expected = documented(reason);
+        List<String> expected = documented(reason.row);
 
         await().atMost(MemorySite.LIMIT)
                 .untilAsserted(() -> assertThat(connections.get(site))
@@ -155,9 +156,22 @@ class AccessRulesTest {
         }
     }
 
-    private static List<String> documented(Reason reason) throws IOException {
+    @ParameterizedTest
+    @CsvSource({"`usher logout`, desk, logout", "`usher sign-out NAME --all`, alice, sign-out vera --all --yes"})
+    void keysAndTokensEndAsTheManualSays(String row, String home, String command, @TempDir Path folder)
+            throws Exception {
+        try (AdministratorKeys vera = new AdministratorKeys(folder)) {
+            vera.usher(home, command);
+
+            List<String> outcomes = vera.outcomes();
+            assertThat(outcomes.getLast()).as("another person's token").isEqualTo("valid");
+            assertThat(outcomes.subList(0, outcomes.size() - 1)).isEqualTo(documented(row));
+        }
+    }
+
+    private static List<String> documented(String row) throws IOException {
         return Files.readAllLines(Path.of("docs/security.md")).stream()
-                .filter(line -> line.startsWith("| " + reason.row + " |"))
+                .filter(line -> line.startsWith("| " + row + " |"))
                 .flatMap(line -> Splitter.on('|')
                         .trimResults()
                         .omitEmptyStrings()
