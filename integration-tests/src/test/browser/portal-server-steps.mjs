@@ -126,8 +126,14 @@ async function provider(browser) {
     await page.locator("#username").waitFor();
     await page.context().close();
   });
-  await step("a user without groups signs in, and one with an unverified address does not", async () => {
-    await signInAs(browser, "otto", "Vault");
+  await step("a user without the groups claim signs in, but a rule that denies a group refuses him", async () => {
+    const otto = await visit(browser, `${site.proxyOfTls}oidc/start`);
+    await enterAtProvider(otto, "otto");
+    await tile(otto, "Terminal").waitFor();
+    assert.equal(await tile(otto, "Vault").count(), 0);
+    await otto.context().close();
+  });
+  await step("a user with an unverified address does not sign in", async () => {
     await signInAs(browser, "unverified", "Sign-in with your organisation failed");
   });
   await step("another account with her address is refused until the help desk links it", async () => {

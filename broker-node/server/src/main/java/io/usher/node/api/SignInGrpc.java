@@ -110,7 +110,7 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
 
     private static CreateSignIn command(Call call, CreateSignInRequest request) {
         String token = sha256(request.getToken());
-        SignInClaims claims = claims(request.getSignIn());
+        SignInClaims claims = claims(call, request.getSignIn());
         if (claims.method() == SignInMethod.CALLER) {
             return new CreateSignIn(
                     token,
@@ -214,7 +214,12 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
             List<GroupName> groups = checks.required("groups", () -> UserFacts.groups(request.getGroupsList()));
             UpdateSignIn command = checks.required(
                     "credential",
-                    () -> new UpdateSignIn(token, UpdateSignIn.Step.CONFIRM, groups, request.getCredential()));
+                    () -> new UpdateSignIn(
+                            token,
+                            UpdateSignIn.Step.CONFIRM,
+                            groups,
+                            request.getCredential(),
+                            SignInFields.areUnknown(call, groups, request.getGroupsUnknown())));
             return lookup.find(call, token)
                     .thenApply(SignInGrpc::required)
                     .thenCompose(live -> call.submit(command, ""))
@@ -318,7 +323,7 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
         return checks.result(() -> SignInToken.sha256(token));
     }
 
-    private static SignInClaims claims(io.usher.proto.v1.SignIn given) {
+    private static SignInClaims claims(Call call, io.usher.proto.v1.SignIn given) {
         FieldChecks checks = new FieldChecks();
         int saltBytes = given.getSalt().size();
         if (saltBytes != 0 && saltBytes != SALT_BYTES) {
@@ -338,8 +343,16 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
         if (!given.getHost().isEmpty() && method != SignInMethod.HOST_ACCOUNT) {
             checks.violate("sign_in.host", "must be empty unless the method is METHOD_HOST_ACCOUNT");
         }
-        return checks.result(
-                () -> new SignInClaims(user.get(), groups.get(), method, salt, List.of(), List.of(), host.get()));
+        return checks.result(() -> new SignInClaims(
+                user.get(),
+                groups.get(),
+                method,
+                salt,
+                List.of(),
+                List.of(),
+                host.get(),
+                false,
+                SignInFields.areUnknown(call, groups.get(), given.getGroupsUnknown())));
     }
 
     private static SignIn required(ReadResult<Optional<SignIn>> found) {
@@ -365,6 +378,7 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
                         message.setCreateTime(Times.of(status.began())).setUseTime(Times.of(status.used())));
         return message.setUser(claims.user().value())
                 .addAllGroups(claims.groups().stream().map(GroupName::value).toList())
+                .setGroupsUnknown(!claims.areGroupsKnown())
                 .setMethod(METHODS.toProto(claims.method()))
                 .setHost(claims.host().map(Names::of).orElse(""))
                 .setExpireTime(Times.of(signIn.ends()))

@@ -51,7 +51,12 @@ final class AccountChecks {
     private final AtomicInteger running = new AtomicInteger();
 
     /** An account that is still good, and the secret for its next check. */
-    private record Standing(List<String> groups, CheckCredential credential) {}
+    private record Standing(List<String> groups, boolean groupsUnknown, CheckCredential credential) {
+
+        static Standing withGroupsOf(SignIn signIn, CheckCredential credential) {
+            return new Standing(signIn.getGroupsList(), signIn.getGroupsUnknown(), credential);
+        }
+    }
 
     /** @param accepted the methods whose sign-ins count at this portal */
     AccountChecks(
@@ -164,7 +169,7 @@ final class AccountChecks {
                 .get()
                 .checkAgain(credential.secret(), visitor.secrets().password())
                 .filter(person -> isSame(person.name(), visitor))
-                .map(person -> new Standing(person.groups(), credential));
+                .map(person -> new Standing(person.groups(), false, credential));
     }
 
     private static Optional<Standing> askProvider(Visitor visitor, CheckCredential credential, SignInMethods present)
@@ -180,17 +185,18 @@ final class AccountChecks {
         return client.get()
                 .refresh(credential.secret())
                 .filter(fresh -> fresh.name().map(name -> isSame(name, visitor)).orElse(true))
-                .map(fresh -> new Standing(
-                        fresh.name().isPresent()
-                                ? fresh.groups()
-                                : visitor.signIn().getGroupsList(),
-                        credential.withSecret(fresh.refreshToken())));
+                .map(fresh -> {
+                    CheckCredential next = credential.withSecret(fresh.refreshToken());
+                    return fresh.name().isPresent()
+                            ? new Standing(fresh.groups(), fresh.groupsUnknown(), next)
+                            : Standing.withGroupsOf(visitor.signIn(), next);
+                });
     }
 
     /** Other portals may have other servers, so the sign-in stays. It is the site that ends those of a removed one. */
     private static Optional<Standing> unchecked(Visitor visitor, CheckCredential credential) {
         LOG.info("cannot check user='{}' again: the sign-in servers or their CAs have changed", visitor.user());
-        return Optional.of(new Standing(visitor.signIn().getGroupsList(), credential));
+        return Optional.of(Standing.withGroupsOf(visitor.signIn(), credential));
     }
 
     private static boolean isSame(String name, Visitor visitor) {
@@ -201,6 +207,7 @@ final class AccountChecks {
         ConfirmSignInRequest request = ConfirmSignInRequest.newBuilder()
                 .setToken(visitor.token())
                 .addAllGroups(standing.groups())
+                .setGroupsUnknown(standing.groupsUnknown())
                 .setCredential(standing.credential().close(visitor.seal()))
                 .build();
         return after(brokers.callAsync(SignInServiceGrpc.getConfirmSignInMethod(), request))

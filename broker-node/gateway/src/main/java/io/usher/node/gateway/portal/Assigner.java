@@ -42,6 +42,7 @@ public record Assigner(SiteClient brokers, String gateway, SessionReachability r
         if (visitor.signIn().getHost().isEmpty()) {
             return CompletableFuture.completedFuture(GetAccountGroupsResponse.newBuilder()
                     .addAllGroups(visitor.signIn().getGroupsList())
+                    .setGroupsUnknown(visitor.signIn().getGroupsUnknown())
                     .build());
         }
         GetAccountGroupsRequest request = GetAccountGroupsRequest.newBuilder()

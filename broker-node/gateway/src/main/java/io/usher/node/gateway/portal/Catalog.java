@@ -69,6 +69,7 @@ final class Catalog {
         return ListUserResourcesRequest.newBuilder()
                 .setUser(visitor.user())
                 .addAllGroups(visitor.signIn().getGroupsList())
+                .setGroupsUnknown(visitor.signIn().getGroupsUnknown())
                 .setClientOs(UserAgent.operatingSystem(exchange))
                 .setClientAddress(exchange.client().getHostAddress())
                 .setGateway(gateway)

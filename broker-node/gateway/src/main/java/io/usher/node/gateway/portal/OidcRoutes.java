@@ -91,6 +91,7 @@ final class OidcRoutes {
                 .setSignIn(SignIn.newBuilder()
                         .setUser(person.name())
                         .addAllGroups(person.groups())
+                        .setGroupsUnknown(person.groupsUnknown())
                         .setMethod(SignIn.Method.METHOD_OPENID_CONNECT))
                 .setFollowsSiteConfig(methods.areOfSite())
                 .setAccountDomain(methods.domain())

@@ -28,11 +28,7 @@ final class AccountGroups {
                                         .toList())
                                 .setGroupsUnknown(!signIn.claims().areGroupsKnown())
                                 .build())
-                        : HostPasswordCheck.groups(call, brokers, signIn.user(), pools.value())
-                                .thenApply(groups -> GetAccountGroupsResponse.newBuilder()
-                                        .addAllGroups(groups)
-                                        .setGroupsUnknown(groups.isEmpty())
-                                        .build()));
+                        : HostPasswordCheck.groups(call, brokers, signIn.user(), pools.value()));
     }
 
     /** Returns none if the groups of the sign-in count. */

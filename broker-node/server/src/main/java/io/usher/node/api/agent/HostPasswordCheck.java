@@ -15,6 +15,7 @@ import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectRequest.Answer.Outcome;
 import io.usher.proto.v1.ConnectResponse.Question;
 import io.usher.proto.v1.ErrorReason;
+import io.usher.proto.v1.GetAccountGroupsResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -96,11 +97,15 @@ final class HostPasswordCheck {
                 pool -> true);
     }
 
-    /** Asks for the groups of an account, without a password. It has none where no host can tell. */
-    static CompletionStage<List<String>> groups(
+    /** Asks for the groups of an account, without a password. They are unknown where no host can tell. */
+    static CompletionStage<GetAccountGroupsResponse> groups(
             Call call, List<BrokerAgents> brokers, UserName user, List<PoolId> pools) {
         Question question = Question.newBuilder().setCheckAccount(user.value()).build();
-        return run(call, brokers, user, question, pools::contains).thenApply(CheckPasswordResponse::getGroupsList);
+        return run(call, brokers, user, question, pools::contains)
+                .thenApply(reply -> GetAccountGroupsResponse.newBuilder()
+                        .addAllGroups(reply.getGroupsList())
+                        .setGroupsUnknown(!reply.getAccepted())
+                        .build());
     }
 
     private static CompletionStage<CheckPasswordResponse> run(

@@ -1,12 +1,15 @@
 package io.usher.node.api.signin;
 
 import com.google.common.net.InetAddresses;
+import io.usher.core.model.broker.FeatureLevel;
+import io.usher.core.model.security.GroupName;
 import io.usher.core.model.security.Origin;
 import io.usher.core.model.security.ProviderAccount;
 import io.usher.core.model.security.SignInSource;
 import io.usher.node.api.call.Call;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.CreateSignInRequest;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the fields that requests about sign-ins have in common. Throws {@link IllegalArgumentException}. */
@@ -16,6 +19,11 @@ public final class SignInFields {
     private static final int MAX_BROWSER_SECRET = 64;
 
     private SignInFields() {}
+
+    /** Whether to record that a sign-in's groups are unknown, which a site below feature level 7 cannot. */
+    public static boolean areUnknown(Call call, List<GroupName> groups, boolean groupsUnknown) {
+        return groupsUnknown && groups.isEmpty() && call.siteLevel().covers(FeatureLevel.UNKNOWN_DENIES);
+    }
 
     /**
      * Returns where a portal's visitor is. The gateway is the caller, so it cannot name another one.

@@ -466,6 +466,7 @@ export const MESSAGES = {
   "SignIn": {
     "user": "text", "groups": "text[]", "method": "text", "expireTime": "time", "roles": "text[]", "salt": "text",
     "clientAddress": "text", "gateway": "text", "createTime": "time", "useTime": "time", "host": "text",
+    "groupsUnknown": "flag",
   },
   "SignOutUserResponse": {"header": "ResponseHeader", "endedSignIns": "number"},
   "Site": {
