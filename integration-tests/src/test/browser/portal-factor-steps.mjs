@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { usher } from "./commands.mjs";
+import { usher, usherText } from "./commands.mjs";
 import { changePassword } from "./new-password-steps.mjs";
 import { picture, signIn, site, step, visit } from "./portal-steps.mjs";
 
@@ -128,7 +128,7 @@ async function expiredPassword(browser) {
  */
 export async function secondFactor(browser, earlier) {
   await step("requiring a second factor ends the sign-ins without one", async () => {
-    await usher("security", "update", "--second-factor=required", "--second-factor-claims=amr=mfa");
+    await usherText("security", "update", "--second-factor=required", "--second-factor-claims=amr=mfa");
     assert.equal(await refusal(earlier, "/api/tiles"), "unauthenticated");
   });
   const page = await visit(browser, portal);
