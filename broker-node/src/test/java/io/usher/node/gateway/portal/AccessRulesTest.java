@@ -34,6 +34,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class AccessRulesTest {
     enum Reason {
         RULE("An access rule denies the user, or the helper loses the role"),
+        OTHER_GROUP("A rule denies a group, and the user is known to have none"),
+        UNKNOWN_GROUPS("A rule denies a group, and `usher sign-out` makes the groups unknown"),
+        OTHER_SYSTEM("A rule denies an operating system other than the browser's"),
+        POOL_BLOCK("Another resource of the pool blocks a transfer"),
         SECOND_FACTOR("A second factor becomes required"),
         DISABLED_ACCOUNT("The account is disabled in the directory, or expires"),
         EXPIRED_ACCOUNT("The account is disabled in the directory, or expires"),
@@ -78,6 +82,14 @@ class AccessRulesTest {
                 site.broker.usher("resource update desk --default-rule=deny");
                 site.broker.usher("role revoke operator user:sharing --yes");
             }
+            case OTHER_GROUP -> site.broker.usher("resource update desk --rule=guests:deny;group=guests");
+            case UNKNOWN_GROUPS -> {
+                apply(Reason.OTHER_GROUP, paths);
+                apply(Reason.SIGN_OUT, paths);
+            }
+            case OTHER_SYSTEM -> site.broker.usher("resource update desk --rule=phones:deny;client-os=android");
+            case POOL_BLOCK ->
+                site.broker.usher("resource create ledger --pool=office --block-transfer=files-from-host");
             case SECOND_FACTOR -> site.broker.usher("security update --second-factor=required");
             case DISABLED_ACCOUNT -> {
                 for (String user : users) {
