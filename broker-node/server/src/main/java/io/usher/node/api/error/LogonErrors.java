@@ -17,8 +17,7 @@ final class LogonErrors {
                 "BROWSER_REQUIRED",
                 row(
                         Code.FAILED_PRECONDITION,
-                        "clipboard or file transfers are blocked in resource {resource} or its pool; open it in a"
-                                + " browser, at the portal"),
+                        "resource {resource} or its pool blocks transfers; open it in a browser, at the portal"),
                 "AGENT_UNAVAILABLE",
                 new Row(
                         Code.UNAVAILABLE,

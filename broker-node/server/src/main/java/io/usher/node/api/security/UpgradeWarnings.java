@@ -89,7 +89,8 @@ final class UpgradeWarnings {
 
     private static String blocked(AccessChange change) {
         return "with the upgrade, resource " + change.subject() + " also blocks the transfers that " + change.detail()
-                + " blocks in the same pool, and opens only in a browser tab; to avoid that, run 'usher resource update "
+                + " blocks in the same pool, and opens only in a browser tab; to avoid that, run"
+                + " 'usher resource update "
                 + change.detail() + " --pool POOL' with a pool of its own";
     }
 
