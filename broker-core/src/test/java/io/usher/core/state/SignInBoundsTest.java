@@ -38,7 +38,7 @@ class SignInBoundsTest {
     void oneSignInTooManyEndsTheOldestOfItsUserAlone() {
         String berts = signIn("bert", List.of());
         List<String> annas = IntStream.rangeClosed(0, Limits.SIGN_INS_OF_USER)
-                .mapToObj(n -> signIn(n % 2 == 0 ? "anna" : "corp\\anna", List.of()))
+                .mapToObj(n -> signIn(n % 2 == 0 ? "anna" : "ANNA", List.of()))
                 .toList();
 
         assertThat(broker.view().security().signIn(berts)).isPresent();

@@ -85,7 +85,7 @@ class AccessMatrixTest {
     private static Path directory = Path.of("");
 
     private static final Map<String, SelfSigned> HOLDERS = new LinkedHashMap<>();
-    private static final Authority AUTHORITY = Authority.create("test", Instant.now(), Duration.ofDays(1));
+    private static Authority authority;
     private static final String BROKER = "broker";
     private static final Map<Role, SelfSigned> PROGRAMS = new EnumMap<>(Role.class);
 
@@ -94,15 +94,16 @@ class AccessMatrixTest {
 
     @BeforeAll
     static void makeCertificates() throws IOException {
-        PemFiles.write(directory, "authority", AUTHORITY.credentials());
+        authority = Authority.create("test", Instant.now(), Duration.ofDays(1));
+        PemFiles.write(directory, "authority", authority.credentials());
         for (String holder : ROLES) {
-            HOLDERS.put(holder, issue(AUTHORITY, holder, Purpose.CLIENT));
+            HOLDERS.put(holder, issue(authority, holder, Purpose.CLIENT));
         }
-        HOLDERS.put(WITHOUT_ROLE, issue(AUTHORITY, WITHOUT_ROLE, Purpose.CLIENT));
-        var _ = issue(AUTHORITY, BROKER, Purpose.SERVER);
+        HOLDERS.put(WITHOUT_ROLE, issue(authority, WITHOUT_ROLE, Purpose.CLIENT));
+        var _ = issue(authority, BROKER, Purpose.SERVER);
         for (Role role : EnumSet.complementOf(EnumSet.of(Role.AGENT, Role.PORTAL))) {
             PROGRAMS.put(
-                    role, issue(AUTHORITY, ProgramCertificate.holder("program-" + PROGRAMS.size()), Purpose.CLIENT));
+                    role, issue(authority, ProgramCertificate.holder("program-" + PROGRAMS.size()), Purpose.CLIENT));
         }
     }
 
@@ -210,7 +211,7 @@ class AccessMatrixTest {
         List<ManagedChannel> logins = new ArrayList<>();
         for (String login : List.of("desk", "laptop")) {
             Holder holder = new Holder("admin", List.of(SiteAuthority.USERS), List.of());
-            PemFiles.write(keys, login, AUTHORITY.issue(holder, Purpose.CLIENT, Instant.now(), Duration.ofDays(1)));
+            PemFiles.write(keys, login, authority.issue(holder, Purpose.CLIENT, Instant.now(), Duration.ofDays(1)));
             logins.add(channel(
                     server, certificate(new SelfSigned(keys.resolve(login + ".crt"), keys.resolve(login + ".key")))));
         }

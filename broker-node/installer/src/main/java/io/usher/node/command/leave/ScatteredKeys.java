@@ -58,7 +58,7 @@ final class ScatteredKeys {
     private static boolean isOwnDirectory(Path logins, Path home) {
         return Files.isDirectory(logins)
                 && logins.endsWith("usher")
-                && (logins.startsWith(home) || logins.getParent().endsWith(".config"));
+                && (logins.startsWith(home) || logins.endsWith(".config/usher"));
     }
 
     /** Those of local accounts, and whatever is in /home: also as /home/DOMAIN/USER, which winbind uses. */

@@ -19,7 +19,11 @@ public final class MachineClient {
 
     private MachineClient() {}
 
-    /** @param configured only the brokers that the site had when the machine joined */
+    /**
+     * Connects with the machine's own certificate.
+     *
+     * @param configured only the brokers that the site had when the machine joined
+     */
     public static BrokerClient connect(Optional<ClientTls> tls, List<Address> configured, KnownBrokersFile learned) {
         BrokerChannels channels = tls.map(files -> BrokerChannels.secure(
                         Optional.of(files.authorities()),
