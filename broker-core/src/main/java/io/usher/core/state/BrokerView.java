@@ -29,6 +29,7 @@ import io.usher.core.model.resource.Folder;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.GroupMatch;
 import io.usher.core.model.resource.Memberships;
+import io.usher.core.model.resource.PoolBlocks;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.schedule.Schedule;
@@ -178,6 +179,11 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
         return resources().stream()
                 .filter(resource -> !resource.settings().blockedTransfers().isEmpty())
                 .toList();
+    }
+
+    /** The blocks of transfers that hold at the site. */
+    default PoolBlocks poolBlocks() {
+        return new PoolBlocks(featureLevel().covers(FeatureLevel.POOL_WIDE_BLOCKS) ? blockingResources() : List.of());
     }
 
     /** The time zones that access rules name, in order. */

@@ -17,8 +17,8 @@ class DomainStories {
 
     private static final String SERVE_DOMAINS = """
             mkdir -p ldap/{corp,partner}
-            openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost \\
-              -addext subjectAltName=DNS:localhost -keyout ldap/key.pem -out /etc/sssd/ca.pem 2>&1
+            openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=ldap \\
+              -addext subjectAltName=IP:127.0.0.1 -keyout ldap/key.pem -out /etc/sssd/ca.pem 2>&1
             printf 'include /etc/ldap/schema/%s.schema\\n' core cosine nis >ldap/slapd.conf
             printf 'moduleload back_mdb\\nTLSCertificateFile /etc/sssd/ca.pem\\n' >>ldap/slapd.conf
             echo 'TLSCertificateKeyFile /root/ldap/key.pem' >>ldap/slapd.conf
@@ -46,7 +46,7 @@ class DomainStories {
               cat >>/etc/sssd/sssd.conf <<END
             [domain/$1.example]
             id_provider = ldap
-            ldap_uri = ldaps://localhost
+            ldap_uri = ldaps://127.0.0.1
             ldap_search_base = dc=$1,dc=example
             ldap_tls_cacert = /etc/sssd/ca.pem
             use_fully_qualified_names = $4
@@ -59,6 +59,7 @@ class DomainStories {
             pam-auth-update --enable mkhomedir
             echo 'exec xterm -geometry 300x100+0+0 -bg white -fg black' >/etc/skel/.xsession
             systemctl restart sssd
+            getent passwd vera vera@partner.example
             """;
 
     private final InstalledSite site;

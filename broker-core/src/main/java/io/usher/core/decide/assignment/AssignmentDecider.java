@@ -17,7 +17,6 @@ import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceState;
 import io.usher.core.model.security.KnownGroups;
 import io.usher.core.state.BrokerView;
-import io.usher.core.state.PoolBlocks;
 import java.util.List;
 import java.util.Optional;
 
@@ -105,7 +104,7 @@ public final class AssignmentDecider {
     }
 
     private Ruling enter(AssignSession command, Resource resource, Access access) {
-        if (!command.blockedTransfers().containsAll(PoolBlocks.of(view).effective(resource))) {
+        if (!command.blockedTransfers().containsAll(view.poolBlocks().effective(resource))) {
             return Ruling.refuse(RefusalReason.BROWSER_REQUIRED, "resource", resource.id());
         }
         if (command.returnTo().isPresent()) {

@@ -21,14 +21,6 @@ import java.util.stream.Stream;
  */
 public record RemovedMachines(BrokerView view, LogTime now) {
 
-    /** A certificate's name has 64 characters. */
-    private static final int MAX_BROKER_ID = 55;
-
-    /** The name in the certificate that a broker issues to the gateway on its machine. */
-    public static String gatewayBeside(String broker) {
-        return "gateway-" + broker.substring(0, Math.min(broker.length(), MAX_BROKER_ID));
-    }
-
     /**
      * Hosts are many, and remove themselves, so they get only a part of the table. One that finds no room is still
      * refused when it registers or renews, because its enrollment says that it was removed.
@@ -56,7 +48,7 @@ public record RemovedMachines(BrokerView view, LogTime now) {
 
     /** The broker has left the group already, so a full table cannot refuse this. The ids of brokers are bounded. */
     public Ruling ofBroker(BrokerId id, Ruling removal) {
-        String gateway = gatewayBeside(id.value());
+        String gateway = GatewayId.nameBeside(id.value());
         return revokesGateway(gateway)
                 ? Revocation.adding(view, holder(JoinPurpose.GATEWAY, gateway), removal)
                 : removal;
@@ -93,7 +85,8 @@ public record RemovedMachines(BrokerView view, LogTime now) {
         return view.gateways().all().stream()
                         .anyMatch(gateway -> gateway.id().value().equals(name))
                 && view.brokers().stream()
-                        .anyMatch(broker -> gatewayBeside(broker.id().value()).equals(name));
+                        .anyMatch(broker ->
+                                GatewayId.nameBeside(broker.id().value()).equals(name));
     }
 
     private RevokedHolder holder(JoinPurpose purpose, String name) {

@@ -12,11 +12,11 @@ import io.usher.core.command.RefusalReason;
 import io.usher.core.command.UpdateResource;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.resource.FilterFacts;
+import io.usher.core.model.resource.PoolBlocks;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceSettings;
 import io.usher.core.model.security.GroupName;
 import io.usher.core.state.BrokerView;
-import io.usher.core.state.PoolBlocks;
 import io.usher.node.api.access.ClientAddress;
 import io.usher.node.api.access.ClientScope;
 import io.usher.node.api.call.Calls;
@@ -83,7 +83,7 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
             return call.read(
                             request.getConsistency(),
                             view -> view.resource(id)
-                                    .map(resource -> ResourceMapping.toProto(resource, PoolBlocks.of(view))))
+                                    .map(resource -> ResourceMapping.toProto(resource, view.poolBlocks())))
                     .thenApply(found -> GetResourceResponse.newBuilder()
                             .setHeader(call.header(found))
                             .setResource(found.value().orElseThrow(() -> ApiException.of(notFound(id))))
@@ -96,7 +96,7 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
         calls.answer(observer, call -> {
             Page page = Page.of(request.getPageSize(), request.getPageToken(), "ListResources");
             CompletionStage<ReadResult<Listing<Resource>>> listed = call.read(request.getConsistency(), view -> {
-                PoolBlocks blocks = PoolBlocks.of(view);
+                PoolBlocks blocks = view.poolBlocks();
                 return page(view, page, resource -> true).map(resource -> ResourceMapping.toProto(resource, blocks));
             });
             return listed.thenApply(found -> ListResourcesResponse.newBuilder()
@@ -147,7 +147,7 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
         boolean showHidden = request.getShowHidden();
         String only = request.getResource();
         FilterFacts facts = user.at(view.now().max(calls.logTime()), view);
-        PoolBlocks blocks = PoolBlocks.of(view);
+        PoolBlocks blocks = view.poolBlocks();
         return page(
                         view,
                         page,

@@ -65,6 +65,7 @@ class ValidateOnlyTest {
             Map.entry("PromoteBroker", "whether the lead can be handed over shows when it is"),
             Map.entry("Enroll", "a token is used up by it, and the newcomer has no other call to make"),
             Map.entry("RenewCertificate", "it changes no setting"),
+            Map.entry("RevokeLogin", "it ends only the caller's own login"),
             Map.entry("FollowRotation", "it reports what is so"),
             Map.entry("SaveBackup", "it changes nothing"),
             Map.entry("StartBackups", "it changes no setting"),
@@ -121,8 +122,6 @@ class ValidateOnlyTest {
         changeSessions();
         changeTheRest();
         changeJoiningBrokers();
-        // It needs a person's certificate, so EndedKeysTest tries it.
-        tried.add("RevokeLogin");
 
         assertThat(tried).as("every request with the field is tried here").isEqualTo(withField());
     }

@@ -156,17 +156,6 @@ class EndedKeysTest {
     }
 
     @Test
-    void aDryRunRevokesNoLogin() throws Exception {
-        ManagedChannel bob = join("user bob", "", folder.resolve("bob"));
-
-        var _ = EnrollmentServiceGrpc.newBlockingStub(bob)
-                .revokeLogin(
-                        RevokeLoginRequest.newBuilder().setValidateOnly(true).build());
-
-        assertThat(identity(bob)).isEqualTo("cn:bob");
-    }
-
-    @Test
     void aLogoutWithoutTheSiteDeletesTheKeyAndSaysWhatRemains(@TempDir Path home) throws Exception {
         Map<String, String> carol = Map.of("HOME", home.toString());
         try (EnrollingBroker gone = new EnrollingBroker(home)) {

@@ -6,12 +6,12 @@ import io.usher.core.event.Event;
 import io.usher.core.model.resource.Filter;
 import io.usher.core.model.resource.FilterEffect;
 import io.usher.core.model.resource.FilterRule;
+import io.usher.core.model.resource.PoolBlocks;
 import io.usher.core.model.resource.Resource;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.Transfer;
 import io.usher.core.model.security.RoleGrant;
 import io.usher.core.state.BrokerView;
-import io.usher.core.state.PoolBlocks;
 import io.usher.proto.v1.Consequence.Kind;
 import java.util.List;
 import java.util.Locale;
@@ -60,8 +60,8 @@ record AccessEffects(Transition change, Findings found) {
                 && change.events(Event.ResourceDeleted.class).isEmpty()) {
             return;
         }
-        PoolBlocks before = PoolBlocks.of(change.before());
-        PoolBlocks after = PoolBlocks.of(change.after());
+        PoolBlocks before = change.before().poolBlocks();
+        PoolBlocks after = change.after().poolBlocks();
         for (Resource is : change.after().resources()) {
             List<Transfer> blocked =
                     change.before().resource(is.id()).map(before::effective).orElse(List.of());

@@ -160,7 +160,7 @@ public final class EnrollmentGrpc extends EnrollmentServiceGrpc.EnrollmentServic
 
     @Override
     public void revokeLogin(RevokeLoginRequest request, StreamObserver<RevokeLoginResponse> observer) {
-        calls.answer(request, observer, call -> {
+        calls.answer(observer, call -> {
             authority();
             return call.submit(revocationOfOwnLogin(), request.getRequestId())
                     .thenApply(committed -> RevokeLoginResponse.newBuilder()

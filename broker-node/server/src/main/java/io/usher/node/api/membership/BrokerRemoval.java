@@ -100,7 +100,7 @@ public final class BrokerRemoval {
     }
 
     private List<String> gatewayWarnings(BrokerView view) {
-        String name = RemovedMachines.gatewayBeside(id.value());
+        String name = GatewayId.nameBeside(id.value());
         boolean isListed = view.gateways().find(new GatewayId(name)).isPresent();
         return isListed && new RemovedMachines(view, view.now()).revokesGateway(name)
                 ? List.of("removing broker " + id + " revokes the certificate of " + name + ", which then serves"

@@ -2,18 +2,20 @@
 import { isInPortal } from "./address.js";
 import { element, heading } from "./dom.js";
 
-const [PREFIX, SECURE] = location.protocol === "https:" ? ["__Host-", "; secure"] : ["", ""];
-const COOKIE = `${PREFIX}usher-signed-out=1`;
+const NAME = "usher-signed-out";
 const KEPT = 90 * 86_400;
 const TIMEOUT = 15_000;
 const RETRY_INTERVAL = 5_000;
 
-const tabs = new BroadcastChannel("usher-signed-out");
+/** @type {BroadcastChannel | undefined} */
+let tabs;
 
 /** Whether the page has been emptied, and must read nothing more. */
 export let isSignedOut = false;
 
-const hasSignedOut = () => document.cookie.split("; ").includes(COOKIE);
+const isSecure = () => location.protocol === "https:";
+const cookie = () => `${isSecure() ? "__Host-" : ""}${NAME}=1`;
+const hasSignedOut = () => document.cookie.split("; ").includes(cookie());
 
 /** @param {string} name */
 function post(name) {
@@ -37,8 +39,8 @@ async function completeSignOut() {
 }
 
 export async function signOutOfPortal() {
-  document.cookie = `${COOKIE}; path=/; max-age=${KEPT}; samesite=lax${SECURE}`;
-  tabs.postMessage("");
+  document.cookie = `${cookie()}; path=/; max-age=${KEPT}; samesite=lax${isSecure() ? "; secure" : ""}`;
+  tabs?.postMessage("");
   showSignedOut();
   const answer = await post("sign-out").then((response) => response.json())
     .catch((error) => console.warn("sign-out:", error));
@@ -52,6 +54,7 @@ export async function signOutOfPortal() {
 /** Empties the page when another tab signs out, or has done so while this page was in the history. */
 export function followSignOuts() {
   if (isInPortal()) {
+    tabs = new BroadcastChannel(NAME);
     tabs.addEventListener("message", showSignedOut);
     addEventListener("pageshow", ({ persisted }) => persisted && hasSignedOut() && showSignedOut());
   }

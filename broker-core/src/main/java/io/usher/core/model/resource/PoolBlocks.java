@@ -1,10 +1,6 @@
-package io.usher.core.state;
+package io.usher.core.model.resource;
 
-import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.pool.PoolId;
-import io.usher.core.model.resource.Resource;
-import io.usher.core.model.resource.ResourceId;
-import io.usher.core.model.resource.Transfer;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -32,12 +28,6 @@ public final class PoolBlocks {
                 }
             }
         }
-    }
-
-    /** The blocks that hold at a site. */
-    public static PoolBlocks of(BrokerView view) {
-        return new PoolBlocks(
-                view.featureLevel().covers(FeatureLevel.POOL_WIDE_BLOCKS) ? view.blockingResources() : List.of());
     }
 
     /** What a resource blocks beyond its own settings. All its pools count: a client is admitted before placement. */
