@@ -183,7 +183,7 @@ public interface BrokerView extends SessionView, QueueView, ActionView {
 
     /** The blocks of transfers that hold at the site. */
     default PoolBlocks poolBlocks() {
-        return new PoolBlocks(featureLevel().covers(FeatureLevel.POOL_WIDE_BLOCKS) ? blockingResources() : List.of());
+        return PoolBlocks.of(featureLevel().covers(FeatureLevel.POOL_WIDE_BLOCKS) ? blockingResources() : List.of());
     }
 
     /** The time zones that access rules name, in order. */

@@ -31,7 +31,7 @@ record StricterRules(BrokerView view) {
     private static final int MAX_SEARCHED = 2_000;
 
     Stream<AccessChange> blocks() {
-        PoolBlocks blocks = new PoolBlocks(view.blockingResources());
+        PoolBlocks blocks = PoolBlocks.of(view.blockingResources());
         return view.resources().stream()
                 .flatMap(resource -> blocks.inherited(resource).stream()
                         .limit(1)

@@ -131,7 +131,8 @@ class OwnAffairsTest {
         Caller alice = somebody("alice", Role.CLIENT, "IT@Home-Office");
         api.actAs(alice);
 
-        assertThat(Errors.of(() -> assign("alice@home-office")).message()).contains("a client can act only for its own user");
+        assertThat(Errors.of(() -> assign("alice@home-office")).message())
+                .contains("a client can act only for its own user");
         assertThat(ClientScopeOf.groups(alice, request("alice"))).containsExactly("IT@Home-Office");
     }
 

@@ -336,16 +336,11 @@ public final class LogonAnswers {
         }
     }
 
-    /**
-     * A one-time password is only for the very account that has signed in. Where the site treats two accounts as one
-     * user, such as Vera and vera, only a real password says which is meant.
-     */
     private Optional<String> oneTimePassword(Account account, Question question, NameForm names) throws IOException {
         Accounts known = accounts.orElseThrow();
         if (oneTimePasswords.isEmpty()
                 || !known.isPersonal(account)
-                || !known.of(question.getUser(), names).equals(Optional.of(account))
-                || !known.isOnlyAccount(account, question.getUser(), names)) {
+                || !new SignedInAccount(known, question.getUser(), names).is(account)) {
             return Optional.empty();
         }
         Optional<String> password = oneTimePasswords

@@ -1,5 +1,6 @@
 package io.usher.node.agent.logon;
 
+import io.usher.core.model.security.SiteDomain;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,9 @@ public final class FakeAccounts implements Accounts, Passwords {
 
     /** The accounts that a directory service provides, and whether it has disabled them. */
     public final Map<String, Boolean> disabledInDirectory = new ConcurrentHashMap<>();
+
+    /** The domain to which the host has been joined. */
+    public volatile Optional<SiteDomain> joined = Optional.empty();
 
     private final Map<String, Long> uids = new ConcurrentHashMap<>(Map.of("root", 0L, "daemon", 1L));
     private volatile CompletableFuture<Void> directory = CompletableFuture.completedFuture(null);
@@ -61,6 +65,11 @@ public final class FakeAccounts implements Accounts, Passwords {
     @Override
     public Optional<Account> named(String name) {
         return Optional.ofNullable(uids.get(name)).map(uid -> new Account(name, uid, uid));
+    }
+
+    @Override
+    public Optional<SiteDomain> domain() {
+        return joined;
     }
 
     @Override

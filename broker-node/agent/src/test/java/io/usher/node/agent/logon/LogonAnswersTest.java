@@ -21,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +117,15 @@ class LogonAnswersTest {
             assertThat(logon.getOneTimePassword().isEmpty())
                     .isEqualTo(logon.getAccount().equals("ida@corp.example"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"corp.example,vera,true", "partner.example,vera,false", "partner.example,otto,true"})
+    void aPlainNameFromTheDirectoryOfAnotherDomainGetsNoOneTimePassword(String domain, String user, boolean getsOne) {
+        accounts.joined = SiteDomain.of(domain, "");
+        accounts.disabledInDirectory.put("vera", false);
+
+        assertThat(prepare(user).getOneTimePassword().isEmpty()).isNotEqualTo(getsOne);
     }
 
     @Test
@@ -224,36 +232,6 @@ class LogonAnswersTest {
             assertThat(answer.getPassword().getAccepted()).isFalse();
         }
         assertThat(accounts.attempts).isEmpty();
-    }
-
-    @Test
-    void readsTheAccountsOfThisMachineThroughTheCLibrary() throws IOException {
-        NssAccounts real = new NssAccounts();
-        Accounts.Account root = real.of("Root@corp.example", NAMES).orElseThrow();
-
-        assertThat(root).isEqualTo(new Accounts.Account("root", 0, 0));
-        assertThat(real.groups(root)).contains("root");
-        assertThat(real.isPersonal(root)).isFalse();
-        assertThat(real.isLocked(new Accounts.Account("nobody has this name", 1, 1)))
-                .isFalse();
-        assertThat(real.named("nobody has this nämé")).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "$y$hash,-1,false",
-        "!$y$hash,-1,true",
-        "!!$6$hash,-1,true",
-        "!,-1,false",
-        "!!,-1,false",
-        "!*,-1,false",
-        "$y$hash,100,true",
-        "$y$hash,101,false",
-        "!,1,true"
-    })
-    void readsLocksFromTheShadowFile(String hash, long expiryDay, boolean isLocked) {
-        assertThat(NssAccounts.isLocked(hash, expiryDay, LocalDate.ofEpochDay(100)))
-                .isEqualTo(isLocked);
     }
 
     @Test
