@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Who somebody is, as far as domains decide it. Names of different domains denote different users and groups, unless
- * the domains are aliases. A name without a domain belongs to the site's own domain, if it has one.
+ * The identity of users and groups, as far as domains decide it. Names of different domains denote different users and
+ * groups, unless the domains are aliases. A name without a domain belongs to the site's own domain, if it has one.
  *
  * <p>A form leaves out only the own domain, and keeps everything that it cannot interpret. So no name can be chosen to
  * have the form of another. All names are in the spelling of {@link NameForm}.

@@ -2,6 +2,8 @@ package io.usher.node.agent.logon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.SiteDomain;
 import java.io.IOException;
 import java.time.LocalDate;
 import org.junit.jupiter.api.Test;
@@ -12,8 +14,9 @@ class NssAccountsTest {
 
     @Test
     void readsTheAccountsOfThisMachineThroughTheCLibrary() throws IOException {
+        NameForm names = NameForm.distinct(new SiteDomain("corp.example", "").aliases());
         NssAccounts real = new NssAccounts();
-        Accounts.Account root = real.of("Root@corp.example", NAMES).orElseThrow();
+        Accounts.Account root = real.of("Root@corp.example", names).orElseThrow();
 
         assertThat(root).isEqualTo(new Accounts.Account("root", 0, 0));
         assertThat(real.groups(root)).contains("root");

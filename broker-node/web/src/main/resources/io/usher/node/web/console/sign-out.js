@@ -31,7 +31,7 @@ function showSignedOut() {
     heading("You are signed out"), element("p", null, element("a", { href: "/?next=console" }, "Sign in"))));
 }
 
-/** This call completes a sign-out too, and does no harm to whoever signs in meanwhile. */
+/** This call completes a sign-out too, and does not affect a sign-in made meanwhile. */
 async function completeSignOut() {
   if (hasSignedOut() && !await post("visitor").then(({ ok }) => ok, () => false)) {
     setTimeout(completeSignOut, RETRY_INTERVAL);

@@ -43,7 +43,7 @@ export async function signOut() {
     if (!(error instanceof Refusal)) {
       throw error;
     }
-    // This call completes a sign-out too, and does no harm to whoever signs in meanwhile.
+    // This call completes a sign-out too, and does not affect a sign-in made meanwhile.
     retry(() => call("visitor"), hasSignedOut).catch((failure) => console.warn("sign-out:", failure));
     return undefined;
   }
