@@ -4,7 +4,7 @@ import { eraseScreen } from "./erase-screen.js";
 import { cancelTransfers } from "./home-transfers.js";
 import { dropPicture } from "./interruption.js";
 import { forgetCopied } from "./ironrdp/remote-text.js";
-import { dismissAll } from "./notice.js";
+import { dismissAllExcept } from "./notice.js";
 import { discardPrintouts } from "./printouts.js";
 import { onSignOut, returnAfterSignIn, signOutLocally } from "./sign-out.js";
 
@@ -22,7 +22,8 @@ export function eraseSession() {
   required("copy").hidden = true;
   cancelTransfers();
   discardPrintouts();
-  dismissAll();
+  // That a print job was cut off reveals nothing, and the user has to know.
+  dismissAllExcept("printing");
   document.querySelectorAll("dialog").forEach((dialog) => dialog.close());
   required("tiles").replaceChildren();
 }

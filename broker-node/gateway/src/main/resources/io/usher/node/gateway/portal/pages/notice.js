@@ -52,8 +52,9 @@ export function dismiss(topic) {
   shown.delete(topic);
 }
 
-export function dismissAll() {
-  [...shown.keys()].forEach(dismiss);
+/** @param {string} kept */
+export function dismissAllExcept(kept) {
+  [...shown.keys()].filter((topic) => topic !== kept).forEach(dismiss);
 }
 
 /** @type {(kind: string, label: string, onClick: () => void) => HTMLElement} */
