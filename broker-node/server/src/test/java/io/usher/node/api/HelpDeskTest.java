@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the help desk learns about users. */
 class HelpDeskTest {
-    private final ApiFixture api = new ApiFixture().furnish();
+    private final ApiFixture api = new ApiFixture().furnish().inDomain();
 
     @BeforeEach
     void setClock() {

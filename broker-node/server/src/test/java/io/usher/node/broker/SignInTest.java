@@ -96,7 +96,7 @@ class SignInTest {
         assertThat(audit)
                 .filteredOn(entry -> entry.getCommand().equals("CreatePool"))
                 .extracting(AuditEntry::getIdentity)
-                .containsExactly("user:anna");
+                .containsExactly("user:anna@corp");
     }
 
     @Test

@@ -42,7 +42,7 @@ class SignInAttemptGrpcTest {
         site.signIn("bob", "phone");
         lock("vera");
 
-        assertThat(isAllowed("CORP\\Vera", "laptop")).isTrue();
+        assertThat(isAllowed("VERA", "laptop")).isTrue();
         assertThat(isAllowed("vera", "phone")).isFalse();
         assertThat(isAllowed("vera", "")).isFalse();
 
