@@ -18,9 +18,9 @@ export async function assertErased(page) {
 }
 
 /** @param {Page} page with a terminal on its desktop */
-export async function lockScreen(page) {
+export async function lockScreen(page, command = "$USHER_LOCK_COMMAND") {
   await page.mouse.click(300, 260);
-  await type(page, "$USHER_LOCK_COMMAND\n");
+  await type(page, `${command}\n`);
   await page.getByText(LOCKED).waitFor();
 }
 

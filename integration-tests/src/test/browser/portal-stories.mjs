@@ -1,6 +1,6 @@
 // Real desktops in a tab: PortalStories.
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
+import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { usher } from "./commands.mjs";
 import { compose, composeAccent } from "./input-method.mjs";
@@ -245,8 +245,10 @@ async function identityProvider(browser) {
     // The terminal's encoding follows this machine's locale.
     const files = () => ["utf8", "latin1"].flatMap((encoding) => readdirSync(join(site.homes[0], "bob"), encoding));
     await until("he has typed a z and an accent", () => files().includes("zesé"));
+    // These letters are on the same keys in German.
+    writeFileSync(join(site.homes[0], "bob", "lock"), "$USHER_LOCK_COMMAND\n");
+    await lockScreen(page, "sh lock");
     // A sign-in that the provider's own session may have granted does not unlock.
-    await lockScreen(page);
     await page.context().clearCookies();
     assert.equal(await signInAtProvider(page), null);
     await page.getByText("Your desktop is locked.").waitFor();

@@ -7,9 +7,9 @@ const [portal, ofCorp, ofPartner] = process.argv.slice(2);
 // Opens the desktop that both have, and returns whether the one for the group staff was offered.
 async function work(page, user, password) {
   await signIn(page, portal, user, password);
-  await page.getByRole("link", { name: "shared", exact: true }).waitFor();
-  const isStaff = await page.getByRole("link", { name: "ledger", exact: true }).isVisible();
-  await open(page, "shared");
+  await page.getByRole("link", { name: "Shared", exact: true }).waitFor();
+  const isStaff = await page.getByRole("link", { name: "Ledger", exact: true }).isVisible();
+  await open(page, "Shared");
   await awaitTerminal(page);
   await page.context().close();
   return isStaff;

@@ -59,7 +59,6 @@ class DomainStories {
             pam-auth-update --enable mkhomedir
             echo 'exec xterm -geometry 300x100+0+0 -bg white -fg black' >/etc/skel/.xsession
             systemctl restart sssd
-            getent passwd vera vera@partner.example
             """;
 
     private final InstalledSite site;
@@ -73,8 +72,9 @@ class DomainStories {
         String ofCorp = LabUser.of("vera", 1).password();
         String ofPartner = LabUser.of("vera", 2).password();
         LabServer host = joinHost("OF_CORP=" + ofCorp + " OF_PARTNER=" + ofPartner);
-        site.usher("resource create shared --pool domains");
-        site.usher("resource create ledger --pool domains --default-rule deny --rule staff:allow;group=staff");
+        site.usher("resource create shared --pool domains --display-name Shared");
+        site.usher(
+                "resource create ledger --pool domains --display-name Ledger --default-rule deny --rule staff:allow;group=staff");
         site.afterStory(() -> site.usher("resource delete shared --yes"));
         site.afterStory(() -> site.usher("resource delete ledger --yes"));
         assertThat(site.usher("site get -o wide")).contains("corp.example");
@@ -98,6 +98,11 @@ class DomainStories {
                 + " slapd sssd-ldap libnss-sss libpam-sss && rm /usr/sbin/policy-rc.d");
         Files.writeString(host.file("/root/serve-domains"), SERVE_DOMAINS);
         host.type(passwords + " bash -e serve-domains");
+        await().atMost(InstalledSite.LIMIT)
+                .until(() -> host.type("getent passwd vera vera@partner.example || true")
+                                .lines()
+                                .count()
+                        == 2);
         site.usher("pool create domains");
         site.afterStory(() -> site.usher("pool delete domains --yes"));
         site.machines().type(HOST, "usher host join " + site.newHostToken() + " --pool domains");
