@@ -83,7 +83,7 @@ class DomainStories {
 
         assertThat(host.type("ps -C Xorg -o uid=").lines().map(String::strip))
                 .containsExactlyInAnyOrder("20001", "30001");
-        assertThat(host.type("journalctl -u usher-agent -o cat | grep -o 'one-time password for .*' | uniq"))
+        assertThat(host.type("journalctl -u usher-agent -o cat | grep -o 'one-time password for [^ ]*' | uniq"))
                 .isEqualToIgnoringNewLines("one-time password for account=vera");
         host.type("pkill -x Xorg");
         await().atMost(InstalledSite.LIMIT)
