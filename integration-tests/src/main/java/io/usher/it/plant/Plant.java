@@ -36,7 +36,7 @@ public enum Plant {
     /** Not a bug: simulates a next release that supports one more feature level. */
     NEXT_FEATURE_LEVEL("io.usher.core.model.broker.FeatureLevel", "highest", Spoilers.OneLevelMore.class),
     /** Not a bug: simulates a next release in which creating a folder needs a higher feature level. */
-    NEXT_FOLDERS("io.usher.core.command.Command", "needs", Spoilers.FoldersNeedMore.class);
+    NEXT_FOLDERS("io.usher.core.command.CreateFolder", "needs", Spoilers.FoldersNeedMore.class);
 
     private final String type;
     private final String method;

@@ -1,6 +1,5 @@
 package io.usher.it.plant;
 
-import io.usher.core.command.CreateFolder;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RefusalReason;
 import io.usher.core.model.broker.FeatureLevel;
@@ -129,10 +128,8 @@ final class Spoilers {
         private FoldersNeedMore() {}
 
         @Advice.OnMethodExit
-        static void exit(@Advice.This Object command, @Advice.Return(readOnly = false) FeatureLevel needed) {
-            if (command instanceof CreateFolder) {
-                needed = FeatureLevel.highest();
-            }
+        static void exit(@Advice.Return(readOnly = false) FeatureLevel needed) {
+            needed = FeatureLevel.highest();
         }
     }
 }

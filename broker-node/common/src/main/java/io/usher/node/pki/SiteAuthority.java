@@ -1,5 +1,6 @@
 package io.usher.node.pki;
 
+import io.usher.core.model.gateway.GatewayId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -215,5 +216,10 @@ public final class SiteAuthority {
         PemFiles.replace(
                 directory.peerCertificate(),
                 certify(forPeers.getPublic(), broker, Purpose.PEER, now).certificate());
+    }
+
+    /** Returns the name in the certificate that a broker issues to the gateway on its machine. */
+    public static String gatewayBeside(String broker) {
+        return GatewayId.nameBeside(broker);
     }
 }

@@ -1,6 +1,5 @@
 package io.usher.node.command.leave;
 
-import io.usher.core.model.gateway.GatewayId;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.command.setup.LocalBroker;
 import io.usher.node.command.setup.MachineFolders.Service;
@@ -8,6 +7,7 @@ import io.usher.node.command.setup.MachineService;
 import io.usher.node.command.setup.PresentConfiguration;
 import io.usher.node.command.setup.SetupStep;
 import io.usher.node.pki.Holder;
+import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ public final class BrokerLeaveCommand extends LeaveCommand {
         out.println("This machine is no longer a broker. To join the same site again, it needs another --id.");
         out.println("The renamed directories hold the site's data and the keys of its CA: erase them when you can.");
         Holder.nameIn(new TlsDirectory(folders().certificates(Service.GATEWAY)).clientCertificate())
-                .filter(name -> id.map(GatewayId::nameBeside).equals(Optional.of(name)))
+                .filter(name -> id.map(SiteAuthority::gatewayBeside).equals(Optional.of(name)))
                 .ifPresent(name -> out.println("The removal also revokes the certificate of " + name + ". Run 'usher"
                         + " gateway leave', or keep it with 'usher gateway join' and a token."));
         if (force) {

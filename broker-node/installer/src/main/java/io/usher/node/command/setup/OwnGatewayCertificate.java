@@ -1,6 +1,5 @@
 package io.usher.node.command.setup;
 
-import io.usher.core.model.gateway.GatewayId;
 import io.usher.node.command.setup.MachineFolders.Service;
 import io.usher.node.files.ServiceDirectory;
 import io.usher.node.pki.Holder;
@@ -21,7 +20,7 @@ public record OwnGatewayCertificate(MachineFolders folders, String machine, Inst
 
     /** Roles are granted by name, and a machine may have the name of its administrator. */
     private String name() {
-        return GatewayId.nameBeside(machine);
+        return SiteAuthority.gatewayBeside(machine);
     }
 
     @Override
