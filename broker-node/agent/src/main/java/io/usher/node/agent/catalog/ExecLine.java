@@ -2,6 +2,7 @@ package io.usher.node.agent.catalog;
 
 import io.usher.node.files.ShellWords;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -19,6 +20,10 @@ final class ExecLine {
     private static final Pattern EMPTY_CODE = Pattern.compile("%[fFuUdDnNvm]");
     /** Flatpak puts these around the files that it forwards. */
     private static final Set<String> FLATPAK_MARKERS = Set.of("@@", "@@u");
+
+    private static final Set<String> ENV_UNSET = Set.of("-u", "--unset");
+    /** Options of env that are one word, and have no bearing on where the program is. */
+    private static final Pattern ENV_OPTION = Pattern.compile("-|--|-i|--ignore-environment|-u.+|--unset=.+");
 
     private ExecLine() {}
 
@@ -40,10 +45,37 @@ final class ExecLine {
                         codes.matcher(word).replaceAll(code -> Matcher.quoteReplacement(expand(code.group(), file))));
             }
         }
-        if (arguments.isEmpty() || arguments.get(0).contains("=")) {
+        if (arguments.isEmpty() || arguments.get(0).contains("=") || arguments.get(0).startsWith("-")) {
             throw new IllegalArgumentException("Exec names no program");
         }
         return arguments;
+    }
+
+    /** Returns the first argument and, as far as that can be told, the program that {@code env} starts. */
+    static List<String> programs(List<String> arguments) {
+        List<String> programs = new ArrayList<>();
+        boolean hasOwnPath = false;
+        Iterator<String> words = arguments.iterator();
+        while (words.hasNext()) {
+            String word = words.next();
+            if (ENV_UNSET.contains(word) && words.hasNext()) {
+                words.next();
+            } else if (word.startsWith("-")) {
+                if (!ENV_OPTION.matcher(word).matches()) {
+                    return programs;
+                }
+            } else if (word.contains("=")) {
+                hasOwnPath |= word.startsWith("PATH=");
+            } else {
+                if (!hasOwnPath || word.contains("/")) {
+                    programs.add(word);
+                }
+                if (!word.equals("env") && !word.endsWith("/env")) {
+                    return programs;
+                }
+            }
+        }
+        throw new IllegalArgumentException("Exec names no program");
     }
 
     private static String expand(String code, DesktopFile file) {

@@ -5,6 +5,7 @@ import io.usher.node.wire.ApplicationLists;
 import io.usher.proto.v1.ApplicationAnswer.Entry;
 import io.usher.proto.v1.ApplicationAnswer.Skipped;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +24,9 @@ final class HostCatalog {
     private static final Logger LOG = LoggerFactory.getLogger(HostCatalog.class);
     private static final String EXTENSION = ".desktop";
     private static final Set<String> OTHER_TYPES = Set.of("Link", "Directory", "Service");
-    private static final int MAX_DEPTH = 4;
+    /** Wine mirrors the folders of a start menu below wine/Programs. */
+    private static final int MAX_DEPTH = 16;
+
     private static final int MAX_EXEC_LENGTH = 1024;
 
     private final SearchPaths paths;
@@ -125,10 +128,14 @@ final class HostCatalog {
         }
         List<String> arguments = ExecLine.arguments(file);
         String directory = file.text("Path");
-        String program = arguments.get(0);
-        if (paths.program(program.startsWith("./") ? directory + "/" + program : program)
-                .isEmpty()) {
-            throw new IllegalArgumentException("its program is not installed");
+        for (String program : ExecLine.programs(arguments)) {
+            if (paths.program(program.contains("/") ? Path.of(directory).resolve(program).toString() : program)
+                    .isEmpty()) {
+                throw new IllegalArgumentException("its program is not installed");
+            }
+        }
+        if (directory.startsWith("/") && Files.notExists(Path.of(directory))) {
+            throw new IllegalArgumentException("the folder in Path does not exist");
         }
         String command = Stream.concat(
                         file.flag("Terminal") ? Stream.of(terminal(), "-e") : Stream.empty(), arguments.stream())

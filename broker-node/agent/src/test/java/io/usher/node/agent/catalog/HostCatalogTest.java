@@ -34,6 +34,7 @@ class HostCatalogTest {
     void installPrograms() throws IOException {
         program("edit", "printf '[%s]' \"$@\"");
         program("xterm", "");
+        program("env", "");
     }
 
     @ParameterizedTest
@@ -47,6 +48,10 @@ class HostCatalogTest {
             edit https://wiki.example/Team%20Pages/%c3%a4%D0%9F => edit https://wiki.example/Team%20Pages/%c3%a4%D0%9F
             edit --app=https://wiki.example/a%%20b?q=%u => edit '--app=https://wiki.example/a%20b?q='
             edit 'legacy quotes' => edit 'legacy quotes'
+            env WINEPREFIX="/opt/a b" edit => env 'WINEPREFIX=/opt/a b' edit
+            env -u gone --unset gone -i -- A=b edit => env -u gone --unset gone -i -- A=b edit
+            env PATH=/opt/bin elsewhere => env PATH=/opt/bin elsewhere
+            env -S "edit -n" => env -S 'edit -n'
             edit a;b $HOME * => edit 'a;b' '$HOME' '*'
             edit run --file-forwarding org.gimp.GIMP @@u %U @@ => edit run --file-forwarding org.gimp.GIMP
             """)
@@ -70,10 +75,21 @@ class HostCatalogTest {
     }
 
     @Test
-    void honoursTerminalAndPath() throws IOException {
-        write("usr/applications/a.desktop", EDITOR + "Terminal=true\nPath=/opt/my app\nExec=edit -x %F");
+    void findsAnEntryInAStartMenuOfWine() throws IOException {
+        Path file = write("usr/applications/wine/Programs/Acme Software/Acme Suite/Tools/Ledger.desktop", EDITOR);
+        Files.createSymbolicLink(file.resolveSibling("loop"), root.resolve("usr/applications"));
 
-        assertThat(catalog().entries().get(0).getCommandLine()).isEqualTo("cd '/opt/my app' && xterm -e edit -x");
+        assertThat(catalog().entries())
+                .extracting(Entry::getId)
+                .containsExactly("wine-Programs-Acme Software-Acme Suite-Tools-Ledger");
+    }
+
+    @Test
+    void honoursTerminalAndPath() throws IOException {
+        Path folder = Files.createDirectory(root.resolve("my app"));
+        write("usr/applications/a.desktop", EDITOR + "Terminal=true\nPath=" + folder + "\nExec=edit -x %F");
+
+        assertThat(catalog().entries().get(0).getCommandLine()).isEqualTo("cd '" + folder + "' && xterm -e edit -x");
 
         Files.delete(root.resolve("bin/xterm"));
         assertThat(catalog().entries()).isEmpty();
@@ -98,6 +114,11 @@ class HostCatalogTest {
     @CsvSource(delimiterString = " => ", textBlock = """
             Exec=edit --zoom 100% => Exec has an unknown field code; write %% for a percent sign
             Exec=gone => its program is not installed
+            Exec=env A=b gone => its program is not installed
+            Exec=/usr/bin/env -u A env B=c /opt/gone edit => its program is not installed
+            Exec=env PATH=/opt/bin /opt/gone => its program is not installed
+            Exec=env A=b %U => Exec names no program
+            Path=/opt/gone => the folder in Path does not exist
             Type=application => it has no [Desktop Entry] group with Type=Application
             """)
     void saysWhyItSkipsAFileUnlessThatIsHiddenOnPurpose(String line, String reason) throws IOException {
