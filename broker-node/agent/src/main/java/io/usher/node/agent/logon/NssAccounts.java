@@ -129,11 +129,23 @@ final class NssAccounts implements Accounts {
                 text(account.name()),
                 passwd -> passwd.getPointer(offset).getString(0));
         // Java cannot name other folders in every locale.
-        return home.filter(CharMatcher.ascii()::matchesAllOf)
-                        .map(Path::of)
-                        .filter(Files::notExists)
-                        .isPresent()
-                && !new PamSessions(Path.of("/etc/pam.d")).mayCreateHome();
+        Optional<Path> missing =
+                home.filter(CharMatcher.ascii()::matchesAllOf).map(Path::of).filter(Files::notExists);
+        return missing.isPresent() && !new PamSessions(Path.of("/etc/pam.d")).mayCreateHome(isCreatable(missing.get()));
+    }
+
+    /** NFS leaves the check of access to the server, so that it shows whether root is squashed. */
+    private static boolean isCreatable(Path folder) throws IOException {
+        Path parent = folder.getParent();
+        // The agent's service sees /usr read-only, but xrdp does not.
+        if (parent == null || parent.startsWith("/usr")) {
+            return true;
+        }
+        if (Files.notExists(parent)) {
+            return isCreatable(parent);
+        }
+        // Only the automounter can create folders in its own file system.
+        return Files.isWritable(parent) && !Files.getFileStore(parent).type().equals("autofs");
     }
 
     /** Only root can read the shadow file. */

@@ -12,17 +12,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PamSessionsTest {
     @ParameterizedTest
     @CsvSource({
-        "session optional pam_sss.so, false",
-        "#session optional pam_mkhomedir.so, false",
-        "session optional pam_mkhomedir.so, true",
-        "-session [success=ok default=ignore] pam_mount.so, true",
-        "session include missing, true",
-        "@include common-session, true"
+        "session optional pam_sss.so, false, false",
+        "#session optional pam_mkhomedir.so, false, false",
+        "session optional pam_mkhomedir.so, true, false",
+        "session optional /usr/lib64/security/pam_oddjob_mkhomedir.so umask=0077, true, false",
+        "-session [success=ok default=ignore] pam_mount.so, true, true",
+        "session include missing, true, true",
+        "@include common-session, true, true"
     })
-    void onlyKnownModulesRuleOutAHomeFolder(String line, boolean mayCreate, @TempDir Path folder) throws IOException {
+    void onlyKnownModulesRuleOutAHomeFolder(String line, boolean mayCreate, boolean ifSquashed, @TempDir Path folder)
+            throws IOException {
         Files.writeString(folder.resolve("xrdp-sesman"), "auth sufficient pam_exec.so x\n@include common-session\n");
         Files.writeString(folder.resolve("common-session"), "session [default=1] pam_permit.so\n" + line + "\n");
 
-        assertThat(new PamSessions(folder).mayCreateHome()).isEqualTo(mayCreate);
+        assertThat(new PamSessions(folder).mayCreateHome(true)).isEqualTo(mayCreate);
+        assertThat(new PamSessions(folder).mayCreateHome(false)).isEqualTo(ifSquashed);
     }
 }
