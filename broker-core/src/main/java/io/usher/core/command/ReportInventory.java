@@ -8,6 +8,7 @@ import io.usher.core.model.host.ActionReport;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.InventoryEntry;
+import io.usher.core.model.session.FailedLaunch;
 import java.util.List;
 import java.util.Optional;
 
@@ -99,6 +100,10 @@ public record ReportInventory(
 
     @Override
     public FeatureLevel needs() {
-        return health.map(HealthReport::needs).orElse(FeatureLevel.FIRST);
+        boolean hasCause = entries.stream()
+                .anyMatch(entry ->
+                        entry.failedLaunch().flatMap(FailedLaunch::cause).isPresent());
+        FeatureLevel ofHealth = health.map(HealthReport::needs).orElse(FeatureLevel.FIRST);
+        return hasCause && !ofHealth.covers(FeatureLevel.OUTDATED_CLONES) ? FeatureLevel.OUTDATED_CLONES : ofHealth;
     }
 }

@@ -11,6 +11,7 @@ import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.power.CloneStage;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.MachineUse;
+import io.usher.core.model.power.Rollout;
 
 /** Evaluates a host of a pool: filter, then score. */
 public final class HostEvaluation {
@@ -18,7 +19,7 @@ public final class HostEvaluation {
     private HostEvaluation() {}
 
     /** The host's verdict, with its score when it may take a session. */
-    public static CandidateVerdict of(Candidate candidate, PoolSettings settings, FeatureLevel level) {
+    public static CandidateVerdict of(Candidate candidate, PoolSettings settings, Rollout rollout, FeatureLevel level) {
         Verdict verdict = filter(candidate, settings, settings.dedication().isOn());
         Host host = candidate.host();
         boolean isHeld = host.hasOwnersFiles() || host.isWrongKind(settings, level);
@@ -32,7 +33,11 @@ public final class HostEvaluation {
             return new CandidateVerdict(candidate.id(), verdict, 0, ScoreTerms.NONE);
         }
         if (verdict == Verdict.ELIGIBLE && settings.powerPolicy().isAutomatic()) {
-            verdict = underAutoPower(host);
+            boolean isOutdated = level.covers(FeatureLevel.OUTDATED_CLONES)
+                    && host.cloned()
+                            .filter(clone -> rollout.isOutdated(clone.version()))
+                            .isPresent();
+            verdict = underAutoPower(host, isOutdated);
         }
         PlacementMethod method = PlacementMethod.of(settings.methodInEffect(level));
         ScoreTerms terms = method.terms(candidate, settings);
@@ -111,10 +116,14 @@ public final class HostEvaluation {
         return host.power().filter(power -> power.use() == MachineUse.CLEAN).isPresent();
     }
 
-    private static Verdict underAutoPower(Host host) {
+    private static Verdict underAutoPower(Host host, boolean isOutdated) {
         if (host.status().load().overloadedSince().isPresent()) {
-            return Verdict.OVERLOADED;
+            return isOutdated ? Verdict.OUTDATED_OVERLOADED : Verdict.OVERLOADED;
         }
-        return host.power().filter(HostPower::surplus).isPresent() ? Verdict.SURPLUS : Verdict.ELIGIBLE;
+        // While no current host has a seat, the fullest outdated ones are not surplus, so that the others can empty.
+        if (host.power().filter(HostPower::surplus).isEmpty()) {
+            return Verdict.ELIGIBLE;
+        }
+        return isOutdated ? Verdict.OUTDATED : Verdict.SURPLUS;
     }
 }

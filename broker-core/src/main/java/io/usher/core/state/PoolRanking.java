@@ -101,7 +101,7 @@ final class PoolRanking implements Ranking {
                 seatCost,
                 bound,
                 failsOpen);
-        CandidateVerdict standing = HostEvaluation.of(candidate, pool.settings(), level);
+        CandidateVerdict standing = HostEvaluation.of(candidate, pool.settings(), pool.rollout(), level);
         Optional<Place> place = placeOf(host.id());
         if (place.isPresent() && place.get().standing().verdict() == standing.verdict()) {
             score(place.get(), standing);

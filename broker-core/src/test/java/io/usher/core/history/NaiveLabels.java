@@ -29,7 +29,7 @@ final class NaiveLabels {
         List<Found> suitable = NaiveHealth.offered(image, pool, resource, command);
         boolean isAnySound = suitable.stream().anyMatch(Found::isSound);
         boolean isAnyBelowCeiling =
-                suitable.stream().anyMatch(found -> found.isSound() && found.verdict() != Verdict.OVERLOADED);
+                suitable.stream().anyMatch(found -> found.isSound() && !found.verdict().isOverloaded());
 
         for (Label preferred : preferences(image, resource, command.client())) {
             List<Found> better = suitable.stream()
@@ -37,7 +37,7 @@ final class NaiveLabels {
                     .toList();
             if (better.stream()
                     .filter(found -> !isAnySound || found.isSound())
-                    .filter(found -> !isAnyBelowCeiling || found.verdict() != Verdict.OVERLOADED)
+                    .filter(found -> !isAnyBelowCeiling || !found.verdict().isOverloaded())
                     .anyMatch(Found::mayTakeTheSession)) {
                 return numbered(image, pool, better);
             }

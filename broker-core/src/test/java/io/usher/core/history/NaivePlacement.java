@@ -35,8 +35,13 @@ import java.util.stream.LongStream;
 /** The choice of a host as the documents tell it, host by host, without any index or incremental state. */
 final class NaivePlacement {
 
-    static final List<Verdict> BEST_FIRST =
-            List.of(Verdict.ELIGIBLE, Verdict.SURPLUS, Verdict.OVERLOADED, Verdict.DEMOTED);
+    static final List<Verdict> BEST_FIRST = List.of(
+            Verdict.ELIGIBLE,
+            Verdict.SURPLUS,
+            Verdict.OUTDATED,
+            Verdict.OVERLOADED,
+            Verdict.OUTDATED_OVERLOADED,
+            Verdict.DEMOTED);
 
     private NaivePlacement() {}
 
@@ -58,7 +63,7 @@ final class NaivePlacement {
         List<Found> available = new ArrayList<>();
         List<Found> rejected = new ArrayList<>();
         for (Host host : Recount.hosts(image, id)) {
-            Verdict verdict = underAutoPower(verdict(image, host), host, pool);
+            Verdict verdict = underAutoPower(image, verdict(image, host), host, pool);
             if (BEST_FIRST.contains(verdict)) {
                 available.add(new Found(host.id(), verdict, score(image, host, pool.settings())));
             } else {
@@ -80,14 +85,19 @@ final class NaivePlacement {
         return ordered;
     }
 
-    private static Verdict underAutoPower(Verdict verdict, Host host, Pool pool) {
+    private static Verdict underAutoPower(StateImage image, Verdict verdict, Host host, Pool pool) {
         if (verdict != Verdict.ELIGIBLE || !pool.settings().powerPolicy().isAutomatic()) {
             return verdict;
         }
+        boolean isOutdated = level(image).covers(FeatureLevel.OUTDATED_CLONES)
+                && pool.rollout().current().isPresent()
+                && host.cloned().isPresent()
+                && pool.rollout().inUse().noneMatch(version -> version.number() == host.cloned().get().version());
         if (host.status().load().overloadedSince().isPresent()) {
-            return Verdict.OVERLOADED;
+            return isOutdated ? Verdict.OUTDATED_OVERLOADED : Verdict.OVERLOADED;
         }
-        return host.power().map(HostPower::surplus).orElse(false) ? Verdict.SURPLUS : verdict;
+        Verdict ifSurplus = isOutdated ? Verdict.OUTDATED : Verdict.SURPLUS;
+        return host.power().map(HostPower::surplus).orElse(false) ? ifSurplus : verdict;
     }
 
     private static Verdict verdict(StateImage image, Host host) {

@@ -28,6 +28,7 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.pool.SeatCost;
 import io.usher.core.model.pool.SessionPolicy;
+import io.usher.core.model.power.Rollout;
 import io.usher.core.placement.Candidate;
 import io.usher.core.placement.HostEvaluation;
 import io.usher.core.placement.Placement;
@@ -79,7 +80,7 @@ class PoolRankingTest {
             change(ranking);
             Placement placement = Placement.search(settings.method(), ranking, cursor);
             List<HostId> inOrder = candidates.values().stream()
-                    .filter(candidate -> isPlaceable(HostEvaluation.of(candidate, settings, FeatureLevel.highest())))
+                    .filter(candidate -> isPlaceable(evaluated(candidate, settings)))
                     .sorted(DEMOTED_LAST.thenComparing(order(settings, cursor)).thenComparing(BY_ID))
                     .map(Candidate::id)
                     .toList();
@@ -170,6 +171,10 @@ class PoolRankingTest {
         return new Label("rack", "r" + number);
     }
 
+    private static CandidateVerdict evaluated(Candidate candidate, PoolSettings settings) {
+        return HostEvaluation.of(candidate, settings, Rollout.NONE, FeatureLevel.highest());
+    }
+
     private static boolean isPlaceable(CandidateVerdict found) {
         return found.verdict() == Verdict.ELIGIBLE || found.verdict() == Verdict.DEMOTED;
     }
@@ -191,8 +196,7 @@ class PoolRankingTest {
     private static Comparator<Candidate> order(PoolSettings settings, Optional<HostId> cursor) {
         return switch (settings.method()) {
             case RESOURCE_BASED ->
-                Comparator.comparingLong(candidate -> HostEvaluation.of(candidate, settings, FeatureLevel.highest())
-                        .score());
+                Comparator.comparingLong(candidate -> evaluated(candidate, settings).score());
             case ROUND_ROBIN ->
                 Comparator.comparing(
                         candidate -> cursor.isPresent() && candidate.id().compareTo(cursor.get()) <= 0);

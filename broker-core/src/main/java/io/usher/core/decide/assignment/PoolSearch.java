@@ -193,11 +193,15 @@ record PoolSearch(
             return List.of();
         }
         Optional<List<Label>> met = view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)
-                ? firstMet(pool, asker, verdict -> verdict == Verdict.ELIGIBLE || verdict == Verdict.SURPLUS)
-                        .or(() -> firstMet(pool, asker, verdict -> verdict == Verdict.OVERLOADED))
+                ? firstMet(pool, asker, PoolSearch::isUnimpaired)
+                        .or(() -> firstMet(pool, asker, Verdict::isOverloaded))
                 : Optional.empty();
         return met.or(() -> firstMet(pool, asker, Verdict::isPlaceable))
                 .orElseGet(() -> labelSets.get(labelSets.size() - 1));
+    }
+
+    private static boolean isUnimpaired(Verdict verdict) {
+        return verdict.isPlaceable() && !verdict.isOverloaded() && verdict != Verdict.DEMOTED;
     }
 
     private static Optional<List<Label>> firstMet(PoolId pool, Asker asker, Predicate<Verdict> isGood) {

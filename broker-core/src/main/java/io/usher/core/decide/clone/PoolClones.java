@@ -132,10 +132,7 @@ public final class PoolClones {
     /** Whether it is a clone that one of the current version should replace. */
     public boolean isOutdated(Host host) {
         return host.cloned().isPresent()
-                && rollout.current()
-                        .filter(current -> current.number() != cloneOf(host).version())
-                        .isPresent()
-                && !isOnTrial(host)
+                && rollout.isOutdated(cloneOf(host).version())
                 && !CloneRules.isKept(view, host);
     }
 

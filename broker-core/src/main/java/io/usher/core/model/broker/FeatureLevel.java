@@ -107,6 +107,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** The strictest block of transfers in a pool holds for all its resources. */
     public static final FeatureLevel POOL_WIDE_BLOCKS = new FeatureLevel(7);
 
+    /** Outdated clones get users after current ones, and a failed launch says if they lack the application. */
+    public static final FeatureLevel OUTDATED_CLONES = new FeatureLevel(7);
+
     /** Level 6 is released and frozen: a new command, field or decision needs level 7. */
     private static final int HIGHEST = 7;
 

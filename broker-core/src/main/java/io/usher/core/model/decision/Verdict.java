@@ -51,14 +51,24 @@ public enum Verdict {
     /** The host may take the session, but is ranked after those that its pool keeps running, so that it can empty. */
     SURPLUS,
     /** The host may take the session, but is ranked after the others: it has reached the load ceiling. */
-    OVERLOADED;
+    OVERLOADED,
+    /** The host may take the session, but is ranked after the surplus ones: it is a clone of an earlier version. */
+    OUTDATED,
+    /** The host may take the session, but is ranked after the other overloaded ones, since it is outdated too. */
+    OUTDATED_OVERLOADED;
 
     /** The verdicts of hosts that may take a session, in order of preference. */
-    public static final List<Verdict> PLACEABLE = List.of(ELIGIBLE, SURPLUS, OVERLOADED, DEMOTED);
+    public static final List<Verdict> PLACEABLE =
+            List.of(ELIGIBLE, SURPLUS, OUTDATED, OVERLOADED, OUTDATED_OVERLOADED, DEMOTED);
 
     /** Whether the host may take the session. */
     public boolean isPlaceable() {
         return PLACEABLE.contains(this);
+    }
+
+    /** Whether the host may take the session although it has reached the load ceiling. */
+    public boolean isOverloaded() {
+        return this == OVERLOADED || this == OUTDATED_OVERLOADED;
     }
 
     /** Whether a start or a reset of its machine may make the host available. */

@@ -60,6 +60,11 @@ public record Rollout(
         return isTrial(version) && current.isPresent();
     }
 
+    /** Whether another version has taken its place. */
+    public boolean isOutdated(int version) {
+        return current.filter(known -> known.number() != version).isPresent() && !isTrial(version);
+    }
+
     /** A clone of the version is healthy. */
     public Rollout succeeded(int version) {
         Rollout reset = changing(known -> known.number() == version ? known.withoutFailure() : known);

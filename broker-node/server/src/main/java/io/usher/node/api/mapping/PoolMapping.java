@@ -204,6 +204,7 @@ public final class PoolMapping {
                     .setMachineCount(counted.clones().machines())
                     .setOutdatedCount(counted.clones().outdated())
                     .setReleasedCount(counted.clones().released())
+                    .setTrialCount(counted.clones().onTrial())
                     .addAllWarnings(counted.clones().warnings(counted.pool()));
         }
         return builder.build();

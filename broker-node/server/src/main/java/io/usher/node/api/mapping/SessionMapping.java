@@ -14,6 +14,7 @@ import io.usher.core.model.session.EndReason;
 import io.usher.core.model.session.FailedLaunch;
 import io.usher.core.model.session.Grant;
 import io.usher.core.model.session.LaunchFailure;
+import io.usher.core.model.session.LaunchFailureCause;
 import io.usher.core.model.session.ReturnTarget;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
@@ -25,6 +26,7 @@ import io.usher.proto.v1.SessionEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -46,6 +48,12 @@ public final class SessionMapping {
 
     private static final EnumMapping<SessionChange, SessionEvent.Change> CHANGES =
             EnumMapping.of(SessionChange.class, SessionEvent.Change.class, "CHANGE_");
+
+    private static final EnumMapping<LaunchFailureCause, io.usher.proto.v1.LaunchFailureCause> CAUSES = EnumMapping.of(
+            LaunchFailureCause.class, io.usher.proto.v1.LaunchFailureCause.class, "LAUNCH_FAILURE_CAUSE_");
+
+    /** The exit code of a POSIX shell. */
+    private static final OptionalInt COMMAND_NOT_FOUND = OptionalInt.of(127);
 
     private SessionMapping() {}
 
@@ -187,7 +195,15 @@ public final class SessionMapping {
                 .setError(launch.error())
                 .setFailTime(Times.of(failure.time()));
         launch.exitCode().ifPresent(builder::setExitCode);
+        launch.cause()
+                .or(() -> Optional.of(LaunchFailureCause.NOT_INSTALLED)
+                        .filter(_ -> launch.exitCode().equals(COMMAND_NOT_FOUND)))
+                .ifPresent(cause -> builder.setCause(toProto(cause)));
         return builder.build();
+    }
+
+    public static io.usher.proto.v1.LaunchFailureCause toProto(LaunchFailureCause cause) {
+        return CAUSES.toProto(cause);
     }
 
     /** Returns a session at the start of a watch. */

@@ -24,6 +24,7 @@ import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.session.ClientInfo;
 import io.usher.core.model.session.FailedLaunch;
 import io.usher.core.model.session.LaunchFailure;
+import io.usher.core.model.session.LaunchFailureCause;
 import io.usher.core.model.session.LaunchIntent;
 import io.usher.core.model.session.LaunchOrder;
 import io.usher.core.model.session.OpenResources;
@@ -70,6 +71,8 @@ class LaunchCodecTest {
                 new AssignSession(USER, EDITOR, ClientInfo.UNKNOWN)
                         .with(true, List.of(new UtcOffset("Europe/Berlin", 7_200))),
                 inventory(entry.with(Optional.of(OPEN), Optional.of(FAILED))),
+                inventory(entry.with(
+                        Optional.empty(), Optional.of(FAILED.with(Optional.of(LaunchFailureCause.OUTDATED_HOST))))),
                 // An empty report releases everything, and a missing one nothing.
                 inventory(entry.with(Optional.of(OpenResources.NONE), Optional.empty())));
     }

@@ -312,7 +312,9 @@ export const MESSAGES = {
   },
   "KnownUser": {"user": "text", "signedIn": "flag", "sessionCount": "number", "totp": "flag", "passkeys": "number"},
   "Label": {"key": "text", "value": "text"},
-  "LaunchFailure": {"resource": "text", "fence": "text", "exitCode": "number", "error": "text", "failTime": "time"},
+  "LaunchFailure": {
+    "resource": "text", "fence": "text", "exitCode": "number", "error": "text", "failTime": "time", "cause": "text",
+  },
   "Lead": {"term": "number", "sinceTime": "time", "cause": "text"},
   "LimitFinding": {"kind": "text", "limit": "number", "found": "number", "policy": "text"},
   "ListAccessEventsResponse": {
@@ -501,6 +503,7 @@ export const MESSAGES = {
   "TemplateStatus": {
     "current": "TemplateVersion", "trial": "TemplateVersion", "rollback": "TemplateVersion", "restored": "flag",
     "machineCount": "number", "outdatedCount": "number", "releasedCount": "number", "warnings": "text[]",
+    "trialCount": "number",
   },
   "TemplateVersion": {"number": "number", "template": "text", "failure": "PowerFailure", "paused": "flag"},
   "TestSiteConfigResponse": {"header": "ResponseHeader", "results": "SiteConfigTestResult[]", "failed": "flag"},

@@ -91,7 +91,10 @@ function candidates(decision) {
 }
 
 function isScored({ verdict }) {
-  return ["VERDICT_ELIGIBLE", "VERDICT_SURPLUS", "VERDICT_OVERLOADED", "VERDICT_DEMOTED"].includes(verdict);
+  return [
+    "VERDICT_ELIGIBLE", "VERDICT_SURPLUS", "VERDICT_OUTDATED", "VERDICT_OVERLOADED", "VERDICT_OUTDATED_OVERLOADED",
+    "VERDICT_DEMOTED"
+  ].includes(verdict);
 }
 
 function verdict(decision, host) {

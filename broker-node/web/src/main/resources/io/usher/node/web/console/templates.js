@@ -9,7 +9,7 @@ import { clock, count, id, many } from "./words.js";
 /** @typedef {{ number: number, template: string, paused: boolean, failure: import("./power.js").Failure }} Version */
 /**
  * @typedef {{ current: Version, trial: Version, rollback: Version, restored: boolean, machineCount: number,
- *   outdatedCount: number, releasedCount: number }} Status
+ *   trialCount: number, outdatedCount: number, releasedCount: number }} Status
  */
 /** @typedef {{ name: string, etag: string, template: string, maxMachines: number, templateStatus: Status }} Pool */
 
@@ -72,11 +72,11 @@ function machines({ template, maxMachines, templateStatus: { machineCount, relea
 
 /** @param {Pool} pool */
 function status({ template, maxMachines, templateStatus }) {
-  const { current, trial, restored, machineCount, outdatedCount } = templateStatus;
+  const { current, trial, restored, machineCount, trialCount, outdatedCount } = templateStatus;
   const remarks = [
     restored && state("warning", "Paused since the site was restored or rolled back. Check, then resume."),
     trial.number > 0 && state("notice", `Trying version ${versionText(trial)}`
-      + (machineCount >= maxMachines ? "; the pool is full, and a trial needs one machine" : "")),
+      + (trialCount === 0 && machineCount >= maxMachines ? "; the pool is full, and a trial needs one machine" : "")),
     ...[current, trial].filter(({ failure }) => failure.count > 0).map(failureText),
     outdatedCount > 0 && state("notice", `${many(outdatedCount, "machine")} to ${template ? "replace" : "delete"}`)
   ].filter(Boolean);

@@ -110,6 +110,8 @@ export const WORDS = {
     "VERDICT_POWER_FAILED": "failed to start or stop",
     "VERDICT_SURPLUS": "deprioritized so that it can be stopped",
     "VERDICT_OVERLOADED": "deprioritized because of its load",
+    "VERDICT_OUTDATED": "deprioritized because it is outdated",
+    "VERDICT_OUTDATED_OVERLOADED": "deprioritized because it is outdated and overloaded",
     "VERDICT_NOT_RESET": "not reset since its last use",
     "VERDICT_UNSUITABLE": "missing a required label"
   },

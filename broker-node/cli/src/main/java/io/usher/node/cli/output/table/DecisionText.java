@@ -196,7 +196,9 @@ public final class DecisionText {
         for (Candidate candidate : decision.getCandidatesList()) {
             boolean scored = candidate.getVerdict() == Verdict.VERDICT_ELIGIBLE
                     || candidate.getVerdict() == Verdict.VERDICT_SURPLUS
+                    || candidate.getVerdict() == Verdict.VERDICT_OUTDATED
                     || candidate.getVerdict() == Verdict.VERDICT_OVERLOADED
+                    || candidate.getVerdict() == Verdict.VERDICT_OUTDATED_OVERLOADED
                     || candidate.getVerdict() == Verdict.VERDICT_DEMOTED;
             List<String> cells = new ArrayList<>(List.of(
                     Wording.id(candidate.getHost()),
@@ -257,6 +259,8 @@ public final class DecisionText {
             case VERDICT_BOUND -> "belongs to another user or device";
             case VERDICT_OCCUPIED -> "has a session of another user";
             case VERDICT_SURPLUS -> "comes after the hosts that keep running, so that it can be stopped";
+            case VERDICT_OUTDATED -> "comes after the hosts of the template's current version";
+            case VERDICT_OUTDATED_OVERLOADED -> "comes after other hosts: it is both outdated and overloaded";
             case VERDICT_OVERLOADED -> "comes after other hosts: its CPU or memory is nearly exhausted";
             case VERDICT_OFF -> "its machine is off";
             case VERDICT_STARTING -> "its machine is starting";
