@@ -29,6 +29,10 @@ import javax.net.ssl.SSLException;
 
 /** The REST API of a Proxmox VE cluster. Every request ends at the deadline of its call. Thread-safe. */
 public final class ProxmoxApi {
+    public static final String TOO_OLD = "Usher needs Proxmox VE 8.2 or later";
+
+    private static final String OUT_OF_RANGE = "next-id range";
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{40,}");
     private static final Pattern TOKEN = Pattern.compile("[\\p{Graph}&&[^=]]+@[\\w.-]+![\\w.-]+=[\\w-]+");
     private static final Pattern TASK = Pattern.compile("UPID:([A-Za-z0-9-]+):.*");
     private static final Pattern NODE = Pattern.compile("[A-Za-z0-9-]+");
@@ -64,8 +68,8 @@ public final class ProxmoxApi {
     /** The same for a machine that must exist. */
     public String locate(DriverCall call, String id) throws DriverException, InterruptedException {
         return find(call, id)
-                .orElseThrow(() ->
-                        new DriverException("machine " + id + " does not exist, or the token lacks VM.Audit for it"));
+                .orElseThrow(() -> new DriverException(
+                        "machine " + id + " does not exist, or the token or its user lacks VM.Audit for it"));
     }
 
     /** The path of one of {@link #machines}. */
@@ -77,17 +81,28 @@ public final class ProxmoxApi {
         return "/nodes/" + machine.text("node") + "/qemu/" + machine.text("vmid");
     }
 
-    /** Whether no guest has the id, not even one that the token cannot see. */
+    /** Whether no guest has the id, not even one that the token cannot see. The datacenter may forbid it anyway. */
     public boolean isFree(DriverCall call, String id) throws DriverException, InterruptedException {
+        return refusalOfId(call, id)
+                .map(reason -> reason.contains(OUT_OF_RANGE) || reason.contains("was used before"))
+                .orElse(true);
+    }
+
+    /** Whether the datacenter enforces a range of ids that lacks this one. */
+    public boolean isOutOfRange(DriverCall call, long id) throws DriverException, InterruptedException {
+        return refusalOfId(call, Long.toString(id)).orElse("").contains(OUT_OF_RANGE);
+    }
+
+    private Optional<String> refusalOfId(DriverCall call, String id) throws DriverException, InterruptedException {
         String path = "/cluster/nextid";
         Response response = send(call, "GET", path, Map.of("vmid", id));
         if (response.status() == 400) {
-            return false;
+            return Optional.of(failure(response).object("errors").text("vmid"));
         }
         if (!new ProxmoxObject(body(path, response)).text("data").equals(id)) {
             throw unexpected(path);
         }
-        return true;
+        return Optional.empty();
     }
 
     public ProxmoxObject get(DriverCall call, String path) throws DriverException, InterruptedException {
@@ -184,15 +199,29 @@ public final class ProxmoxApi {
     }
 
     private static Struct body(String path, Response response) throws DriverException {
-        Optional<Struct> json = parse(response);
         if (response.status() == 200) {
-            return json.orElseThrow(() -> unexpected(path));
+            return parse(response).orElseThrow(() -> unexpected(path));
         }
-        String message = response.status() == 401
-                ? "the API token was refused"
-                : json.map(found -> new ProxmoxObject(found).text("message")).orElse("");
+        String reason = response.status() == 401 ? "the API token was refused" : reason(failure(response));
         throw new DriverException("Proxmox VE answered " + path + " with status " + response.status()
-                + (message.isEmpty() ? "" : ": " + printable(message)));
+                + (reason.isEmpty() ? "" : ": " + reason));
+    }
+
+    /** The message of a 400 is always the same. The reason for a parameter may quote its value, such as a seed. */
+    private static String reason(ProxmoxObject failure) {
+        ProxmoxObject errors = failure.object("errors");
+        String parameters = errors.names().stream()
+                .map(name -> name + ": " + errors.text(name).strip())
+                .collect(Collectors.joining("; "));
+        if (parameters.isEmpty()) {
+            return printable(failure.text("message"));
+        }
+        return printable(BASE64.matcher(parameters).replaceAll("..."))
+                + (errors.text("overrule-shutdown").contains("not defined") ? "; " + TOO_OLD : "");
+    }
+
+    private static ProxmoxObject failure(Response response) {
+        return new ProxmoxObject(parse(response).orElse(Struct.getDefaultInstance()));
     }
 
     private static Optional<Struct> parse(Response response) {

@@ -12,11 +12,18 @@ public record ProxmoxDriver(ProxmoxApi api, String snapshot) implements PowerDri
         return isOff(api.get(call, api.locate(call, call.machine()) + STATUS)) ? State.OFF : State.ON;
     }
 
+    /** During a backup, a start runs the guest in the backup's QEMU process, and is refused until that exists. */
     @Override
     public void start(DriverCall call) throws DriverException, InterruptedException {
         String machine = api.locate(call, call.machine());
-        if (!wake(call, machine)) {
+        ProxmoxObject status = api.get(call, machine + STATUS);
+        if (isStopped(status)) {
+            requireNoBackup(status);
+        }
+        if (isStopped(status) || isBackedUp(status)) {
             api.runTask(call, "POST", machine + "/status/start", Map.of());
+        } else {
+            wake(call, machine, status);
         }
     }
 
@@ -25,21 +32,25 @@ public record ProxmoxDriver(ProxmoxApi api, String snapshot) implements PowerDri
     public void stop(DriverCall call) throws DriverException, InterruptedException {
         String machine = api.locate(call, call.machine());
         Map<String, String> shutdowns = Map.of("vmid", call.machine(), "source", "active", "typefilter", "qmshutdown");
-        if (api.list(call, machine.replaceFirst("/qemu/.*", "/tasks"), shutdowns)
-                        .isEmpty()
-                && wake(call, machine)) {
+        if (!api.list(call, machine.replaceFirst("/qemu/.*", "/tasks"), shutdowns)
+                .isEmpty()) {
+            return;
+        }
+        ProxmoxObject status = api.get(call, machine + STATUS);
+        if (!isOff(status)) {
+            requireNoBackup(status);
+            wake(call, machine, status);
             String seconds = Long.toString(Math.max(1, call.remaining().toSeconds()));
             api.request(call, "POST", machine + "/status/shutdown", Map.of("timeout", seconds));
         }
     }
 
-    /** A paused machine serves no user, and refuses a shutdown. Returns whether it runs now. */
-    private boolean wake(DriverCall call, String machine) throws DriverException, InterruptedException {
-        ProxmoxObject status = api.get(call, machine + STATUS);
-        if (Set.of("paused", "suspended").contains(status.text("qmpstatus")) && !isOff(status)) {
+    /** A paused machine serves no user, and refuses a shutdown. */
+    private void wake(DriverCall call, String machine, ProxmoxObject status)
+            throws DriverException, InterruptedException {
+        if (Set.of("paused", "suspended").contains(status.text("qmpstatus"))) {
             api.runTask(call, "POST", machine + "/status/resume", Map.of());
         }
-        return !isOff(status);
     }
 
     @Override
@@ -57,6 +68,7 @@ public record ProxmoxDriver(ProxmoxApi api, String snapshot) implements PowerDri
         if (status.object("ha").isSet("managed")) {
             throw new DriverException("the machine is managed by HA, which would stop it at any later time");
         }
+        requireNoBackup(status);
         if (!isOff(status)) {
             api.runTask(call, "POST", machine + "/status/stop", Map.of("overrule-shutdown", "1"));
             if (!isOff(api.get(call, machine + STATUS))) {
@@ -65,7 +77,24 @@ public record ProxmoxDriver(ProxmoxApi api, String snapshot) implements PowerDri
         }
     }
 
+    /** Takes a machine's status or its configuration. */
+    public static void requireNoBackup(ProxmoxObject machine) throws DriverException {
+        if (isBackedUp(machine)) {
+            throw DriverException.busy("a backup has locked the machine; if none is running, run 'qm unlock'");
+        }
+    }
+
+    private static boolean isBackedUp(ProxmoxObject machine) {
+        return machine.text("lock").equals("backup");
+    }
+
+    /** A backup keeps a QEMU process for a guest that is off, and the machine then counts as running. */
     private static boolean isOff(ProxmoxObject status) {
+        return isStopped(status)
+                || (isBackedUp(status) && Set.of("prelaunch", "shutdown").contains(status.text("qmpstatus")));
+    }
+
+    private static boolean isStopped(ProxmoxObject status) {
         return status.text("status").equals("stopped");
     }
 }

@@ -34,6 +34,9 @@ final class PowerJob {
     /** How long a machine may take to go off. */
     static final Duration SHUTDOWN_LIMIT = Duration.ofMinutes(5);
 
+    /** How long to wait for a busy machine. A backup that has crashed leaves its lock for good. */
+    static final Duration BUSY_LIMIT = Duration.ofHours(2);
+
     static final Duration PROBE_INTERVAL = Duration.ofMinutes(1);
 
     /** A call can fail because the machine has just changed state, or because another call holds a lock. */
@@ -53,6 +56,7 @@ final class PowerJob {
     private Optional<Long> firstRequest = Optional.empty();
     private long lastRequest;
     private int errors;
+    private Duration pause = POLL;
     private Optional<String> stopError = Optional.empty();
     private Optional<Command> report = Optional.empty();
 
@@ -95,7 +99,7 @@ final class PowerJob {
                 CallPermit.commit(term, report.get());
             }
         } finally {
-            nextStep = clock.nanoTime() + (task.goal() == Goal.PROBE ? PROBE_INTERVAL : POLL).toNanos();
+            nextStep = clock.nanoTime() + (task.goal() == Goal.PROBE ? PROBE_INTERVAL : pause).toNanos();
         }
     }
 
@@ -113,6 +117,7 @@ final class PowerJob {
 
     private void advance() throws InterruptedException {
         long begun = clock.nanoTime();
+        pause = POLL;
         try {
             Driver driver = driver();
             if (task.goal() == Goal.START) {
@@ -127,6 +132,10 @@ final class PowerJob {
                 conclude(Optional.of("driver " + task.machine().driver() + " can only start machines"));
             }
         } catch (DriverException e) {
+            if (e.isBusy()) {
+                waitFor(e);
+                return;
+            }
             boolean isTimeout = configured
                     .filter(driver -> hasPassed(driver.timeout(), begun))
                     .isPresent();
@@ -138,6 +147,17 @@ final class PowerJob {
             } else {
                 LOG.info("the driver of host {} failed; trying again: {}", task.host(), e.getMessage());
             }
+        }
+    }
+
+    /** The time for a shutdown begins anew afterwards. A user may be waiting for a start, so that is not slowed. */
+    private void waitFor(DriverException busy) {
+        firstRequest = Optional.empty();
+        if (hasPassed(BUSY_LIMIT, created)) {
+            conclude(Optional.of(String.valueOf(busy.getMessage())));
+        } else {
+            LOG.info("{} of host {} is waiting: {}", task.goal(), task.host(), busy.getMessage());
+            pause = task.goal() == Goal.START ? POLL : REPEAT_STOP;
         }
     }
 
@@ -165,12 +185,15 @@ final class PowerJob {
     }
 
     /** A hypervisor may refuse or block while the machine shuts down, so only the state decides. */
-    private void stop(Driver driver, DriverCall call) throws InterruptedException {
+    private void stop(Driver driver, DriverCall call) throws DriverException, InterruptedException {
         LOG.info("stopping machine {} of host {}", task.machine(), task.host());
         try {
             machine(driver).stop(call);
             stopError = Optional.empty();
         } catch (DriverException e) {
+            if (e.isBusy()) {
+                throw e;
+            }
             stopError = Optional.of(String.valueOf(e.getMessage()));
         }
     }

@@ -144,6 +144,22 @@ class CloneWorkTest {
     }
 
     @Test
+    void aDeletionWaitsForABackupButNotForever() {
+        steps(2);
+        kvm.isBackedUp = true;
+        reset();
+        for (int i = 0; i <= PowerJob.MAX_ERRORS; i++) {
+            site.elapse(PowerJob.SHUTDOWN_LIMIT);
+            steps(1);
+        }
+        assertThat(state().state()).isEqualTo(PowerState.DELETING);
+
+        site.elapse(PowerJob.BUSY_LIMIT);
+        steps(1);
+        assertThat(state().failure().orElseThrow().reason()).isEqualTo("backup");
+    }
+
+    @Test
     void anUnreachableHypervisorLeavesNothingToDelete() {
         kvm.isDown = true;
         steps(PowerJob.MAX_ERRORS);
@@ -218,6 +234,7 @@ class CloneWorkTest {
         volatile boolean isCopying;
         volatile boolean lies;
         volatile boolean isDown;
+        volatile boolean isBackedUp;
 
         @Override
         public Presence inspect(DriverCall call, Mark mark) throws DriverException {
@@ -238,7 +255,10 @@ class CloneWorkTest {
         }
 
         @Override
-        public void delete(DriverCall call, Mark mark) {
+        public void delete(DriverCall call, Mark mark) throws DriverException {
+            if (isBackedUp) {
+                throw DriverException.busy("backup");
+            }
             if (!lies) {
                 marks.remove(call.machine());
             }

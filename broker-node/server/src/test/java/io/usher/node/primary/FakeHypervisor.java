@@ -22,6 +22,8 @@ final class FakeHypervisor implements PowerDriver {
     /** Each call but those for the state, as "stop h1". */
     final List<String> calls = new CopyOnWriteArrayList<>();
 
+    volatile boolean isBackedUp;
+
     private volatile Behavior behavior = operation -> true;
 
     void behave(Behavior next) {
@@ -57,6 +59,9 @@ final class FakeHypervisor implements PowerDriver {
 
     private boolean obeys(String operation, DriverCall call) throws DriverException, InterruptedException {
         calls.add(operation + " " + call.machine());
+        if (isBackedUp) {
+            throw DriverException.busy("backup");
+        }
         return behavior.on(operation);
     }
 }

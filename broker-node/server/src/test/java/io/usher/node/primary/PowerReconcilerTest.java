@@ -236,6 +236,25 @@ class PowerReconcilerTest {
     }
 
     @Test
+    void aBusyMachineIsWaitedForAndThenHasItsFullTimeToShutDown() {
+        kvm.behave(operation -> operation.equals("reset"));
+        addAndOrder(PowerAction.STOP, "kvm", "h1");
+        settle();
+        kvm.isBackedUp = true;
+        addAndOrder(PowerAction.RESET, "kvm", "h2");
+        for (int i = 0; i <= PowerJob.MAX_ERRORS; i++) {
+            settleAfter(PowerJob.SHUTDOWN_LIMIT);
+        }
+        kvm.isBackedUp = false;
+        settleAfter(PowerJob.REPEAT_STOP);
+        // A reset that had several permits is repeated after the last.
+        settleAfter(TIMEOUT.multipliedBy(2));
+
+        assertThat(state("h1")).isEqualTo(PowerState.STOPPING);
+        assertThat(state("h2")).isEqualTo(PowerState.OFF);
+    }
+
+    @Test
     void theObservedStateDecidesAndNotTheCall() {
         kvm.behave(operation -> {
             if (!operation.equals("state")) {

@@ -8,31 +8,30 @@ import io.usher.node.power.ProxmoxApi;
 import io.usher.node.power.ProxmoxDriver;
 import io.usher.node.power.ProxmoxObject;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Clones the templates of Proxmox VE, on the node of the template. The mark is in a machine's description. */
 final class ProxmoxClones implements CloneDriver {
     /** Seven digits: above the ids that people choose, and short enough for the names of network interfaces. */
-    private static final long FIRST_ID = 1_000_000;
+    static final long FIRST_ID = 1_000_000;
 
-    private static final long IDS = 9_000_000;
+    static final long LAST_ID = 9_999_999;
+    static final String TAG = "usher";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProxmoxClones.class);
+    private static final long IDS = LAST_ID - FIRST_ID + 1;
     private static final String CONFIG = "/config";
     private static final Pattern MARK = Pattern.compile("\\busher(:[a-z0-9.-]+){3}");
     private static final Pattern MAC = Pattern.compile("\\p{XDigit}{2}(:\\p{XDigit}{2}){5}");
-    private static final Pattern DISK = Pattern.compile("(ide|sata|scsi|virtio|efidisk|tpmstate)\\d+");
-    private static final Set<String> WITHOUT_LINKED_CLONES = Set.of("lvm", "iscsi", "iscsidirect");
-    private static final List<String> RIGHTS_ON_POOL = List.of(
-            "VM.Allocate", "VM.Audit", "VM.Config.HWType", "VM.Config.Network", "VM.Config.Options", "VM.PowerMgmt");
 
     private final ProxmoxApi api;
     private final ProxmoxDriver power;
@@ -57,8 +56,9 @@ final class ProxmoxClones implements CloneDriver {
             return api.isFree(call, call.machine()) ? Presence.ABSENT : Presence.BUSY;
         }
         ProxmoxObject config = api.get(call, machine.get() + CONFIG);
-        // A hibernated machine keeps its lock until it is started.
-        return Set.of("", "suspended").contains(config.text("lock")) ? mark.judge(markOf(config)) : Presence.BUSY;
+        // A machine can be started while it is hibernated or backed up, and neither changes its mark.
+        boolean isSettled = Set.of("", "suspended", "backup").contains(config.text("lock"));
+        return isSettled ? mark.judge(markOf(config)) : Presence.BUSY;
     }
 
     @Override
@@ -79,20 +79,34 @@ final class ProxmoxClones implements CloneDriver {
         }
         ProxmoxObject config = requireMark(call, machine.get(), mark);
         if (!isConfigured(config, mark)) {
+            ProxmoxDriver.requireNoBackup(config);
             api.request(call, "PUT", machine.get() + CONFIG, changes(config, order));
+            tag(call, machine.get(), mark);
         }
         return true;
     }
 
-    /** A clone inherits the template's tags, protection and start at boot. The digest refuses any other machine. */
+    /** Replaces the template's tags. The datacenter may forbid that, and the clone works without it. */
+    private void tag(DriverCall call, String machine, Mark mark) throws DriverException, InterruptedException {
+        String digest = requireMark(call, machine, mark).text("digest");
+        try {
+            api.request(call, "PUT", machine + CONFIG, Map.of("digest", digest, "tags", TAG));
+        } catch (DriverException e) {
+            LOG.warn(
+                    "machine {} of host {} did not get the tag {}: {}",
+                    call.machine(),
+                    call.host(),
+                    TAG,
+                    e.getMessage());
+        }
+    }
+
+    /** A clone inherits the template's protection and start at boot. The digest refuses any other machine. */
     private static Map<String, String> changes(ProxmoxObject config, CloneOrder order) {
         String serial = Base64.getEncoder().encodeToString(order.seed().getBytes(StandardCharsets.UTF_8));
-        Map<String, String> changes = new TreeMap<>(Map.of(
-                "digest", config.text("digest"),
-                "smbios1", "uuid=" + order.mark().uuid() + ",base64=1,serial=" + serial,
-                "tags", "usher",
-                "protection", "0",
-                "onboot", "0"));
+        Map<String, String> changes = new TreeMap<>(Map.of("protection", "0", "onboot", "0"));
+        changes.put("digest", config.text("digest"));
+        changes.put("smbios1", "uuid=" + order.mark().uuid() + ",base64=1,serial=" + serial);
         for (String key : config.names()) {
             if (key.matches("net\\d{1,2}")) {
                 String mac = order.mark().mac(Integer.parseInt(key.substring("net".length())));
@@ -114,6 +128,7 @@ final class ProxmoxClones implements CloneDriver {
         if (config.isSet("template") || (config.isSet("protection") && isConfigured(config, mark))) {
             throw new DriverException("the machine was protected, or turned into a template");
         }
+        ProxmoxDriver.requireNoBackup(config);
         if (config.isSet("protection")) {
             api.request(call, "PUT", machine + CONFIG, Map.of("digest", config.text("digest"), "protection", "0"));
         }
@@ -152,45 +167,6 @@ final class ProxmoxClones implements CloneDriver {
     @Override
     public List<String> check(DriverCall call, boolean full) throws DriverException, InterruptedException {
         ProxmoxObject config = api.get(call, api.locate(call, call.machine()) + CONFIG);
-        List<String> problems = new ArrayList<>();
-        if (!config.isSet("template")) {
-            problems.add("machine " + call.machine() + " is not a template; convert it with 'qm template'");
-        }
-        missingRights(call, "/vms/" + call.machine(), List.of("VM.Clone")).ifPresent(problems::add);
-        missingRights(call, "/pool/" + pool, RIGHTS_ON_POOL).ifPresent(problems::add);
-        List<ProxmoxObject> storages = api.list(call, "/cluster/resources", Map.of("type", "storage"));
-        for (String storage : storagesOf(config)) {
-            missingRights(call, "/storage/" + storage, List.of("Datastore.AllocateSpace", "Datastore.Audit"))
-                    .ifPresent(problems::add);
-            boolean isPlain = storages.stream()
-                    .anyMatch(known -> known.text("storage").equals(storage)
-                            && WITHOUT_LINKED_CLONES.contains(known.text("plugintype")));
-            if (isPlain && !full) {
-                problems.add("storage " + storage + " has no linked clones; move the template to LVM-thin, ZFS,"
-                        + " Ceph or a directory");
-            }
-        }
-        return problems;
-    }
-
-    private static Set<String> storagesOf(ProxmoxObject config) {
-        return config.names().stream()
-                .filter(key -> DISK.matcher(key).matches())
-                .map(config::text)
-                .filter(disk -> disk.matches("[\\w.-]+:.*") && !disk.contains("media=cdrom"))
-                .map(disk -> disk.substring(0, disk.indexOf(':')))
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private Optional<String> missingRights(DriverCall call, String path, List<String> needed)
-            throws DriverException, InterruptedException {
-        Set<String> granted = api.get(call, "/access/permissions", Map.of("path", path))
-                .object(path)
-                .names();
-        List<String> missing =
-                needed.stream().filter(right -> !granted.contains(right)).toList();
-        return missing.isEmpty()
-                ? Optional.empty()
-                : Optional.of("the token lacks " + String.join(", ", missing) + " on " + path);
+        return new ProxmoxTemplateCheck(api, call, config).run(pool, full);
     }
 }

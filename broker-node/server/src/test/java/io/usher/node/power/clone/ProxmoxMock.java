@@ -20,15 +20,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
  * The part of Proxmox VE's API that the driver uses, with its traps: changes are tasks that end later, a clone is
- * invisible until its task has ended, settings are inherited, and a deletion has no condition.
+ * invisible until its task has ended, settings are inherited, a deletion has no condition, and a backup makes a stopped
+ * machine look as if it ran.
  */
 final class ProxmoxMock implements AutoCloseable {
     static final String TOKEN = "usher@pve!broker=0b7e3f1a-5c1d-4e0f-9a52-6d1c8e2f4b77";
@@ -39,13 +40,20 @@ final class ProxmoxMock implements AutoCloseable {
 
     final Map<Integer, Machine> machines = new ConcurrentHashMap<>();
     final List<String> requests = new CopyOnWriteArrayList<>();
-    final Set<String> missingRights = new HashSet<>();
+    final ProxmoxRights rights = new ProxmoxRights();
     final Set<String> deadNodes = new HashSet<>();
     volatile String storageType = "lvmthin";
+    volatile String release = "9.2";
+    volatile Predicate<String> allowsTag = tag -> true;
+
+    /** Why the datacenter's settings refuse an id that no guest has; empty if they do not. */
+    volatile String idRefusal = "";
+
     volatile String result = "OK";
     volatile boolean holdsTasks;
 
     private final Map<String, Runnable> tasks = new LinkedHashMap<>();
+    private final Map<String, String> failures = new TreeMap<>();
     private final HttpsServer server;
     private int taskCount;
 
@@ -59,36 +67,44 @@ final class ProxmoxMock implements AutoCloseable {
         volatile String status = "stopped";
         volatile boolean isVisible = true;
         volatile boolean isUnderHa;
+        volatile boolean isInPool = true;
+
+        void beginBackup() {
+            config.put("lock", "backup");
+            status = status.equals("stopped") ? "prelaunch" : status;
+        }
+
+        void endBackup() {
+            config.remove("lock");
+            status = status.equals("prelaunch") ? "stopped" : status;
+        }
     }
 
     private static final class Refused extends RuntimeException {
         private static final long serialVersionUID = 1;
         final int status;
+        final String errors;
 
         Refused(int status, String message) {
             super(message);
             this.status = status;
+            errors = "";
+        }
+
+        Refused(String parameter, String reason) {
+            super("Parameter verification failed.");
+            status = 400;
+            errors = ",\"errors\":" + json(Map.of(parameter, reason + "\\n"));
         }
     }
 
     ProxmoxMock(SSLContext tls) throws IOException {
-        add(TEMPLATE)
-                .config
-                .putAll(Map.of(
-                        "template",
-                        "1",
-                        "protection",
-                        "1",
-                        "onboot",
-                        "1",
-                        "tags",
-                        "gold",
-                        "scsi0",
-                        "local-lvm:base-9000-disk-0,size=32G",
-                        "ide2",
-                        "local:iso/debian.iso,media=cdrom",
-                        "net0",
-                        "virtio=BC:24:11:00:00:01,bridge=vmbr0"));
+        Machine template = add(TEMPLATE);
+        template.isInPool = false;
+        template.config.putAll(Map.of("template", "1", "protection", "1", "onboot", "1", "tags", "gold"));
+        template.config.put("scsi0", "local-lvm:base-9000-disk-0,size=32G");
+        template.config.put("ide2", "local:iso/debian.iso,media=cdrom");
+        template.config.put("net0", "virtio=BC:24:11:00:00:01,bridge=vmbr0");
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.createContext("/api2/json", this::serve);
@@ -125,7 +141,7 @@ final class ProxmoxMock implements AutoCloseable {
             json = "{\"data\":" + answer(method, path, parse(form)) + "}";
         } catch (Refused e) {
             status = e.status;
-            json = "{\"data\":null,\"message\":\"" + e.getMessage() + "\\n\"}";
+            json = "{\"data\":null,\"message\":\"" + e.getMessage() + "\\n\"" + e.errors + "}";
         }
         byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, bytes.length);
@@ -148,21 +164,19 @@ final class ProxmoxMock implements AutoCloseable {
             return json(
                     tasks.containsKey(task.group(2))
                             ? Map.of("status", "running")
-                            : Map.of("status", "stopped", "exitstatus", result));
+                            : Map.of("status", "stopped", "exitstatus", failures.getOrDefault(task.group(2), result)));
         }
         return switch (path.replaceFirst("^/nodes/\\w+", "")) {
-            case "/cluster/resources" ->
-                "vm".equals(form.get("type"))
-                        ? listMachines()
-                        : "[" + json(Map.of("storage", "local-lvm", "plugintype", storageType)) + "]";
+            case "/version" -> json(Map.of("release", release));
+            case "/cluster/resources" -> "vm".equals(form.get("type")) ? listMachines() : listStorages();
+            case "/cluster/options" -> "{\"allowed-tags\":" + allowedTags() + "}";
             case "/cluster/nextid" -> {
-                require(
-                        !machines.containsKey(Integer.parseInt(get(form, "vmid"))),
-                        400,
-                        "Parameter verification failed.");
+                verify(!machines.containsKey(Integer.parseInt(get(form, "vmid"))), "vmid", "VM already exists");
+                verify(idRefusal.isEmpty(), "vmid", idRefusal);
                 yield '"' + get(form, "vmid") + '"';
             }
-            case "/access/permissions" -> "{\"" + form.get("path") + "\":" + rights() + "}";
+            case "/access/permissions" ->
+                "{\"" + form.get("path") + "\":" + json(Maps.asMap(rights.on(get(form, "path")), right -> "1")) + "}";
             case "/tasks" ->
                 tasks.keySet().stream().anyMatch(id -> id.contains(":qmshutdown:" + form.get("vmid") + ":"))
                         ? "[{}]"
@@ -183,6 +197,7 @@ final class ProxmoxMock implements AutoCloseable {
 
     private String ofMachine(String request, int id, Machine machine, Map<String, String> form) {
         boolean isOff = machine.status.equals("stopped");
+        privileges(request, form).forEach(privilege -> requireRight(path(id, machine), privilege));
         return switch (request) {
             case "GET /config" ->
                 json(Maps.asMap(
@@ -190,18 +205,26 @@ final class ProxmoxMock implements AutoCloseable {
                         key -> machine.config.getOrDefault(key, digest(machine))));
             case "PUT /config" -> configure(machine, form);
             case "GET /status/current" ->
-                "{\"ha\":{\"managed\":%d},\"status\":\"%s\",\"qmpstatus\":\"%s\"}"
-                        .formatted(machine.isUnderHa ? 1 : 0, isOff ? "stopped" : "running", machine.status);
+                "{\"ha\":{\"managed\":%d},\"status\":\"%s\",\"qmpstatus\":\"%s\",\"lock\":\"%s\"}"
+                        .formatted(
+                                machine.isUnderHa ? 1 : 0,
+                                isOff ? "stopped" : "running",
+                                machine.status,
+                                machine.config.getOrDefault("lock", ""));
             case "POST /clone" -> cloneOf(machine, id, form);
             case "POST /status/start", "POST /status/resume" -> {
-                require(isOff == request.endsWith("start"), 500, "wrong state");
+                require(isOff == request.endsWith("start") || machine.config.containsKey("lock"), 500, "wrong state");
                 yield task(machine, "qmstart", id, () -> machine.status = "running");
             }
             case "POST /status/shutdown" -> {
                 require(machine.status.equals("running"), 500, "VM is paused - cannot shutdown");
                 yield task(machine, "qmshutdown", id, () -> machine.status = "stopped");
             }
-            case "POST /status/stop" -> task(machine, "qmstop", id, () -> machine.status = "stopped");
+            case "POST /status/stop" -> {
+                boolean isKnown = !release.equals("8.1") || !form.containsKey("overrule-shutdown");
+                verify(isKnown, "overrule-shutdown", "property is not defined in schema");
+                yield task(machine, "qmstop", id, () -> machine.status = "stopped");
+            }
             case "POST /snapshot/clean/rollback" -> task(machine, "qmrollback", id, () -> machine.status = "running");
             case "DELETE " -> {
                 require(isOff && !"1".equals(machine.config.get("protection")), 500, "running or protected");
@@ -211,7 +234,40 @@ final class ProxmoxMock implements AutoCloseable {
         };
     }
 
+    private static List<String> privileges(String request, Map<String, String> form) {
+        return switch (request) {
+            case "GET /config", "GET /status/current" -> List.of("VM.Audit");
+            case "PUT /config" ->
+                form.keySet().stream()
+                        .filter(key -> !key.equals("digest"))
+                        .map(key -> key.equals("smbios1") ? "HWType" : key.startsWith("net") ? "Network" : "Options")
+                        .map(kind -> "VM.Config." + kind)
+                        .toList();
+            case "POST /clone" -> List.of("VM.Clone");
+            case "POST /snapshot/clean/rollback" -> List.of("VM.Snapshot.Rollback");
+            case "DELETE " -> List.of("VM.Allocate");
+            default -> List.of("VM.PowerMgmt");
+        };
+    }
+
+    private static String path(int id, Machine machine) {
+        return machine.isInPool ? "/pool/usher" : "/vms/" + id;
+    }
+
+    private void requireRight(String path, String privilege) {
+        require(rights.use(path, privilege), 403, "Permission check failed (" + path + ", " + privilege + ")");
+    }
+
     private String cloneOf(Machine template, int id, Map<String, String> form) {
+        requireRight("/pool/" + form.get("pool"), "VM.Allocate");
+        requireRight("/storage/local-lvm", "Datastore.AllocateSpace");
+        requireRight("/sdn/zones/localnetwork/vmbr0", "SDN.Use");
+        String device = template.config.get("hostpci0");
+        if (device != null) {
+            require(device.startsWith("mapping="), 500, "only root can set 'hostpci0'");
+            requireRight("/mapping/pci/" + device.substring("mapping=".length()), "Mapping.Use");
+        }
+        require(idRefusal.isEmpty(), 500, idRefusal);
         int newId = Integer.parseInt(get(form, "newid"));
         require(!machines.containsKey(newId), 500, "config file already exists");
         Machine clone = add(newId);
@@ -224,41 +280,51 @@ final class ProxmoxMock implements AutoCloseable {
         });
     }
 
-    private static String configure(Machine machine, Map<String, String> form) {
+    private String configure(Machine machine, Map<String, String> form) {
         require(digest(machine).equals(form.remove("digest")), 500, "detected modified configuration");
-        require(form.getOrDefault("smbios1", "").length() <= 512, 400, "value may only be 512 characters long");
+        require(!machine.config.containsKey("lock"), 500, "VM is locked");
+        verify(form.getOrDefault("smbios1", "").length() <= 512, "smbios1", "too long: " + form.get("smbios1"));
+        if (form.containsKey("tags")) {
+            String old = machine.config.getOrDefault("tags", "usher");
+            require(allowsTag.test(old) && allowsTag.test(get(form, "tags")), 403, "Permission check failed");
+        }
         machine.config.putAll(form);
         return "null";
     }
 
     private String task(Machine machine, String type, int id, Runnable effect) {
         String name = "UPID:%s:%08X:0:0:%s:%d:usher@pve!broker:".formatted(machine.node, ++taskCount, type, id);
-        tasks.put(name, effect);
+        // The request succeeds, and its task fails. Only a start gets past a backup, once that has launched QEMU.
+        if (machine.config.containsKey("lock") && (!type.equals("qmstart") || machine.status.equals("stopped"))) {
+            failures.put(name, "VM is locked (backup)");
+        } else {
+            tasks.put(name, effect);
+        }
         return '"' + name + '"';
     }
 
     private String listMachines() {
         return machines.entrySet().stream()
                 .filter(entry -> entry.getValue().isVisible)
+                .filter(entry -> rights.use(path(entry.getKey(), entry.getValue()), "VM.Audit"))
                 .map(entry -> "{\"type\":\"qemu\",\"vmid\":%d,\"node\":\"%s\"}"
                         .formatted(entry.getKey(), entry.getValue().listedNode))
                 .collect(Collectors.joining(",", "[", "]"));
     }
 
-    private String rights() {
-        return Stream.of(
-                        "VM.Allocate",
-                        "VM.Audit",
-                        "VM.Clone",
-                        "VM.Config.HWType",
-                        "VM.Config.Network",
-                        "VM.Config.Options",
-                        "VM.PowerMgmt",
-                        "Datastore.AllocateSpace",
-                        "Datastore.Audit")
-                .filter(right -> !missingRights.contains(right))
-                .map(right -> '"' + right + "\":1")
-                .collect(Collectors.joining(",", "{", "}"));
+    private String listStorages() {
+        return rights.use("/storage/local-lvm", "Datastore.Audit")
+                ? "[" + json(Map.of("storage", "local-lvm", "plugintype", storageType)) + "]"
+                : "[]";
+    }
+
+    /** Even if all tags are allowed, only those in use are listed. */
+    private String allowedTags() {
+        return machines.values().stream()
+                .flatMap(machine -> Splitter.on(';').splitToStream(machine.config.getOrDefault("tags", "")))
+                .filter(tag -> !tag.isEmpty() && allowsTag.test(tag))
+                .map(tag -> '"' + tag + '"')
+                .collect(Collectors.joining(",", "[", "]"));
     }
 
     private static String digest(Machine machine) {
@@ -284,6 +350,12 @@ final class ProxmoxMock implements AutoCloseable {
     private static void require(boolean condition, int status, String message) {
         if (!condition) {
             throw new Refused(status, message);
+        }
+    }
+
+    private static void verify(boolean condition, String parameter, String reason) {
+        if (!condition) {
+            throw new Refused(parameter, reason);
         }
     }
 

@@ -10,6 +10,7 @@ import io.usher.core.model.power.Presence;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.power.DriverCall;
+import io.usher.node.power.DriverException;
 import io.usher.node.power.DriverSettings;
 import io.usher.node.power.PowerDriver;
 import io.usher.node.power.PowerDriver.State;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,6 +77,21 @@ class ProxmoxTest {
         return requireNonNull(pve.machines.get(id));
     }
 
+    private Map<String, String> template() {
+        return requireNonNull(pve.machines.get(ProxmoxMock.TEMPLATE)).config;
+    }
+
+    private List<String> check() throws Exception {
+        return clones.check(call(9000), false);
+    }
+
+    private static void assertWaits(ThrowingCallable call) {
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        DriverException.class, e -> assertThat(e.isBusy()).isTrue())
+                .hasMessageContaining("backup");
+    }
+
     private long count(String request) {
         return pve.requests.stream().filter(one -> one.matches(request)).count();
     }
@@ -91,7 +108,7 @@ class ProxmoxTest {
                 .containsAllEntriesOf(Map.of("onboot", "0", "protection", "0", "tags", "usher"))
                 .containsEntry("net0", "virtio=" + MARK.mac(0) + ",bridge=vmbr0")
                 .containsEntry("smbios1", "uuid=" + MARK.uuid() + ",base64=1,serial=" + serial);
-        assertThat(count("POST .*/clone.*|PUT .*")).isEqualTo(2);
+        assertThat(count("POST .*/clone.*|PUT .*")).isEqualTo(3);
         assertThat(clones.list(call(9000), Set.of())).containsExactly(Map.entry(Integer.toString(id), MARK.text()));
 
         power.start(call(id));
@@ -189,15 +206,168 @@ class ProxmoxTest {
         assertThat(clones.check(call(9000), false)).isEmpty();
         pve.storageType = "lvm";
         assertThat(clones.check(call(9000), true)).isEmpty();
-        pve.missingRights.addAll(List.of("VM.Clone", "VM.Allocate"));
+        pve.rights.ofToken.removeIf(grant -> grant.privilege().equals("VM.Clone"));
+        pve.rights.ofUser.removeIf(grant -> Set.of("VM.Allocate", "SDN.Use").contains(grant.privilege()));
         pve.add(101);
 
         assertThat(String.join("\n", clones.check(call(9000), false)))
                 .contains(
                         "lacks VM.Clone on /vms/9000",
-                        "lacks VM.Allocate on /pool/usher",
+                        "the token or its user lacks VM.Allocate on /pool/usher",
+                        "lacks SDN.Use on /sdn/zones/localnetwork/vmbr0",
                         "local-lvm has no linked clones");
         assertThat(clones.check(call(101), false)).anyMatch(problem -> problem.contains("not a template"));
+        pve.storageType = "iscsi";
+        assertThat(clones.check(call(9000), true)).anyMatch(problem -> problem.contains("cannot create disks"));
+    }
+
+    @Test
+    void aStoppedMachineThatIsBackedUpIsOffAndCanBeStarted() throws Exception {
+        Machine clone = create();
+        PowerDriver guarded = new MarkedMachine(power, clones, MARK);
+        clone.beginBackup();
+        guarded.stop(call(id));
+        assertThat(guarded.state(call(id))).isEqualTo(State.OFF);
+
+        guarded.start(call(id));
+        clone.endBackup();
+        assertThat(clone.status).isEqualTo("running");
+    }
+
+    @Test
+    void aStartWaitsUntilTheBackupHasLaunchedTheMachine() throws Exception {
+        Machine machine = pve.add(101);
+        machine.config.put("lock", "backup");
+        assertWaits(() -> power.start(call(101)));
+
+        machine.beginBackup();
+        power.start(call(101));
+        assertThat(machine.status).isEqualTo("running");
+    }
+
+    @Test
+    void stopsResetsAndDeletionsWaitForABackup() throws Exception {
+        Machine clone = create();
+        clone.status = "running";
+        clone.beginBackup();
+        pve.requests.clear();
+
+        assertWaits(() -> power.stop(call(id)));
+        for (String status : List.of("running", "prelaunch")) {
+            clone.status = status;
+            assertWaits(() -> power.reset(call(id)));
+            assertWaits(() -> clones.delete(call(id), MARK));
+        }
+        assertThat(pve.requests).allMatch(request -> request.startsWith("GET "));
+
+        clone.endBackup();
+        clones.delete(call(id), MARK);
+        assertThat(pve.machines).doesNotContainKey(id);
+    }
+
+    @Test
+    void aCloneThatIsBackedUpBeforeItHasItsSeedWaits() throws Exception {
+        Machine clone = pve.add(id);
+        clone.config.putAll(Map.of("description", MARK.text(), "protection", "1"));
+        clone.beginBackup();
+
+        assertWaits(() -> clones.create(call(id), ORDER));
+        assertWaits(() -> clones.delete(call(id), MARK));
+    }
+
+    @Test
+    void aRefusedTagDoesNotCostTheSeed() throws Exception {
+        pve.allowsTag = tag -> false;
+
+        assertThat(create().config).containsEntry("tags", "gold").containsKey("smbios1");
+        assertThat(check()).singleElement().asString().contains("gold", "user-tag-access");
+    }
+
+    @Test
+    void theCheckNamesDevicesThatTheTokenCannotClone() throws Exception {
+        template().putAll(Map.of("usb0", "spice", "usb1", "host=SPICE,usb3=1", "rng0", "source=/dev/urandom"));
+        template().putAll(Map.of("cpu", "host", "ide0", "none,media=cdrom"));
+        assertThat(check()).isEmpty();
+
+        template().putAll(Map.of("hostpci0", "0000:01:00,pcie=1", "usb0", "host=046d:c52b", "scsi1", "/dev/sdb"));
+        template().putAll(Map.of("hostpci1", "pcie=1,mapping=gpu", "usb1", "mapping=key", "rng0", "/dev/hwrng"));
+        template().putAll(Map.of("virtiofs0", "share,cache=auto", "cpu", "custom-old", "ide0", "cdrom,media=cdrom"));
+        template().put("net1", "virtio=BC:24:11:00:00:02,bridge=vmbr1,tag=20");
+        pve.rights.ofToken.removeIf(grant -> grant.privilege().equals("SDN.Use"));
+        assertThat(String.join("\n", check()))
+                .contains(
+                        "hostpci0 is", "usb0 is", "scsi1 is", "ide0 is", "SDN.Use on /sdn/zones/localnetwork/vmbr1/20")
+                .contains("Mapping.Use on /mapping/pci/gpu", "/mapping/usb/key", "/mapping/hwrng")
+                .contains("/mapping/dir/share", "/mapping/cpu/old");
+        pve.release = "8.4";
+        assertThat(check()).noneMatch(problem -> problem.contains("/mapping/cpu"));
+    }
+
+    @Test
+    void theCheckFindsTheUpgradeAtTheFirstBoot() throws Exception {
+        for (String drive : List.of("local-lvm:vm-9000-cloudinit", "local:9000/vm-9000-cloudinit.qcow2")) {
+            template().put("ide0", drive + ",media=cdrom");
+            assertThat(check()).singleElement().asString().contains("qm set 9000 --ciupgrade 0");
+        }
+        template().put("cicustom", "network=local:snippets/net.yaml,user=local:snippets/user.yaml");
+        assertThat(check()).isEmpty();
+        template().remove("cicustom");
+        template().put("ciupgrade", "0");
+        assertThat(check()).isEmpty();
+    }
+
+    @Test
+    void aRefusedParameterIsNamedWithoutTheSeed() {
+        assertThatThrownBy(() -> clones.create(call(id), new CloneOrder("9000", MARK, false, SEED + SEED)))
+                .hasMessageContaining("smbios1: too long")
+                .hasMessageNotContaining(
+                        Base64.getEncoder().encodeToString(SEED.substring(0, 18).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void aVersionThatIsTooOldIsNamed() throws Exception {
+        pve.release = "8.1";
+        pve.add(101).status = "running";
+        assertThatThrownBy(() -> power.reset(call(101))).hasMessageContainingAll("overrule-shutdown", "8.2");
+        assertThat(check()).singleElement().asString().contains("8.2");
+
+        pve.release = "10.0";
+        assertThat(check()).isEmpty();
+    }
+
+    @Test
+    void anIdThatTheDatacenterForbidsBelongsToNoMachine() throws Exception {
+        pve.idRefusal = "guest ID " + id + " was used before";
+        assertThat(clones.inspect(call(id), MARK)).isEqualTo(Presence.ABSENT);
+        assertThat(check()).isEmpty();
+
+        pve.idRefusal = "guest ID " + id + " is not below the upper boundary 1000000 of the next-id range";
+        assertThat(clones.inspect(call(id), MARK)).isEqualTo(Presence.ABSENT);
+        assertThat(check()).singleElement().asString().contains("next-id", "9999999");
+    }
+
+    @Test
+    void theManualGrantsWhatTheDriverNeedsAndNoMore() throws Exception {
+        pve.rights.ofUser.clear();
+        pve.rights.ofToken.clear();
+        String grant = "";
+        for (String line : Files.readAllLines(Path.of("../docs/power-drivers.md"))) {
+            String command = line.replaceFirst("^ *pve1# ", "");
+            if (command.startsWith("grant() ")) {
+                grant = command.replaceFirst(".*\\{ (.*); }", "$1");
+            } else {
+                pve.rights.run(command.replaceFirst("^grant (\\S+) (\\S+)", grant));
+            }
+        }
+        template().put("hostpci0", "mapping=gpu");
+
+        assertThat(check()).isEmpty();
+        create();
+        power.start(call(id));
+        power.stop(call(id));
+        power.reset(call(id));
+        clones.delete(call(id), MARK);
+        assertThat(pve.rights.unused()).isEmpty();
     }
 
     @Test
