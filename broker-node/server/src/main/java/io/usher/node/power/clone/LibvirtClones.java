@@ -7,6 +7,7 @@ import io.usher.node.power.DriverProgram;
 import io.usher.node.power.LibvirtDriver;
 import io.usher.node.power.LibvirtOverlay;
 import io.usher.node.power.clone.LibvirtDomain.Disk;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,14 +47,15 @@ record LibvirtClones(DriverProgram virsh) implements CloneDriver {
         LibvirtDomain template = domain(call, order.template());
         Map<Disk, String> pools = pools(call, order.template(), template);
         if (!exists(call, order.mark())) {
-            String xml = template.toClone(call.machine(), order, new TreeSet<>(pools.values()));
-            virsh.exchange(call, xml, "define", "--file", "/dev/stdin");
+            define(call, template, call.machine(), order, pools.values());
         }
+        // A broker of 1.0.0 may have defined it, with other names for the volumes.
+        LibvirtDomain clone = domain(call, order.mark().uuid());
         boolean isComplete = true;
         for (Map.Entry<Disk, String> entry : pools.entrySet()) {
             Disk disk = entry.getKey();
             String pool = entry.getValue();
-            String volume = disk.volumeOf(order.mark());
+            String volume = clone.volume(disk.device());
             if (volumes(call, pool).contains(volume)) {
                 isComplete &= !order.full() || isCopied(call, pool, volume);
             } else if (order.full()) {
@@ -63,6 +65,21 @@ record LibvirtClones(DriverProgram virsh) implements CloneDriver {
             }
         }
         return isComplete;
+    }
+
+    private void define(
+            DriverCall call, LibvirtDomain template, String name, CloneOrder order, Collection<String> pools)
+            throws DriverException, InterruptedException {
+        if (template.lacksFirmwarePaths()) {
+            try {
+                template.takeFirmwareFrom(
+                        virsh.exchange(call, "", "domxml-to-native", "qemu-argv", "--domain", order.template()));
+            } catch (DriverException e) {
+                // libvirt cannot convert every device, and many guests boot without an entry of their own.
+                LOG.warn("clones of {} get new UEFI variables: {}", order.template(), e.getMessage());
+            }
+        }
+        virsh.exchange(call, template.toClone(name, order, new TreeSet<>(pools)), "define", "--file", "/dev/stdin");
     }
 
     /** The daemon goes on copying when virsh is killed at its timeout, and refuses to read the volume meanwhile. */
@@ -130,16 +147,21 @@ record LibvirtClones(DriverProgram virsh) implements CloneDriver {
         return marks;
     }
 
-    /** Only an attempt shows whether the account may write. */
+    /** Only an attempt shows whether the account may write, and whether libvirt accepts a clone. */
     @Override
     public List<String> check(DriverCall call, boolean full) throws DriverException, InterruptedException {
         if (!lines(call, "list", "--all", "--name").contains(call.machine())
                 && !lines(call, "list", "--all", "--uuid").contains(call.machine())) {
             return List.of("the hypervisor has no domain " + call.machine());
         }
-        for (Map.Entry<Disk, String> entry :
-                pools(call, call.machine(), domain(call, call.machine())).entrySet()) {
-            String volume = "usher-check-" + UUID.randomUUID();
+        LibvirtDomain template = domain(call, call.machine());
+        Map<Disk, String> pools = pools(call, call.machine(), template);
+        Mark mark = new Mark("", "check", UUID.randomUUID().toString());
+        String name = "usher-check-" + mark.uuid();
+        define(call, template, name, new CloneOrder(call.machine(), mark, full, "check"), pools.values());
+        virsh.run(call, "undefine", "--domain", mark.uuid(), "--nvram");
+        for (Map.Entry<Disk, String> entry : pools.entrySet()) {
+            String volume = name + ".qcow2";
             Disk disk = entry.getKey();
             new LibvirtOverlay(entry.getValue(), volume, disk.path()).create(virsh, call, disk.format());
             virsh.run(call, "vol-delete", "--pool=" + entry.getValue(), "--vol=" + volume);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.XMLConstants;
@@ -32,6 +33,9 @@ final class LibvirtDomain {
     private static final String UNIQUE = "title | genid | sysinfo[@type='smbios'] | os/smbios | " + OWN
             + " | devices/interface/target | devices/interface/mac | devices/vsock/cid | devices/disk/backingStore";
 
+    private static final Pattern FLASH =
+            Pattern.compile("\"filename\":\"([^\"]+)\",\"node-name\":\"libvirt-pflash[01]-storage\"");
+
     private final Document document;
 
     /**
@@ -40,9 +44,8 @@ final class LibvirtDomain {
      * @param path empty unless it is a file
      */
     record Disk(String device, String path, String format) {
-        /** The name of the volume that a clone has in its place. */
-        String volumeOf(Mark mark) {
-            return mark.uuid() + "-" + device;
+        String fileName() {
+            return path.substring(path.lastIndexOf('/') + 1);
         }
     }
 
@@ -80,9 +83,43 @@ final class LibvirtDomain {
         return new Disk(text(disk, "target/@dev"), text(disk, "source/@file"), format.isEmpty() ? "raw" : format);
     }
 
+    /** The name of the volume behind one of a clone's disks. */
+    String volume(String device) throws DriverException {
+        return disks().stream()
+                .filter(disk -> disk.device().equals(device))
+                .map(Disk::fileName)
+                .findFirst()
+                .orElseThrow(() -> new DriverException("disk " + device + " was added to the template meanwhile"));
+    }
+
+    /** libvirt 9.0 chooses the files of UEFI at each start, and does not record them. */
+    boolean lacksFirmwarePaths() {
+        return text(root(), "os/@firmware").equals("efi")
+                && text(root(), "os/loader").isBlank();
+    }
+
+    /** Records the files of UEFI that the command line of this domain's QEMU names. */
+    void takeFirmwareFrom(String commandLine) {
+        List<String> flash =
+                FLASH.matcher(commandLine).results().map(file -> file.group(1)).toList();
+        if (flash.size() != 2) {
+            return;
+        }
+        Element os = child(root(), "os");
+        Element loader = child(os, "loader");
+        loader.setAttribute("readonly", "yes");
+        loader.setAttribute("type", "pflash");
+        loader.setTextContent(flash.getFirst());
+        child(os, "nvram").setTextContent(flash.getLast());
+        if (commandLine.contains("property=secure,value=on")) {
+            loader.setAttribute("secure", "yes");
+            child(child(root(), "features"), "smm").setAttribute("state", "on");
+        }
+    }
+
     /** Turns this template into a clone, and returns its definition. */
-    String toClone(String name, CloneOrder order, Collection<String> pools) {
-        all(root(), UNIQUE).forEach(element -> element.getParentNode().removeChild(element));
+    String toClone(String name, CloneOrder order, Collection<String> pools) throws DriverException {
+        remove(UNIQUE);
         child(root(), "name").setTextContent(name);
         child(root(), "uuid").setTextContent(order.mark().uuid());
         addMark(order.mark(), pools);
@@ -98,14 +135,31 @@ final class LibvirtDomain {
             graphics.removeAttribute("port");
             graphics.removeAttribute("tlsPort");
         }
-        // libvirt then gives the clone a copy of the template's UEFI variables, which hold its boot entry.
-        for (Element nvram : all(root(), "os/nvram[not(*) and text()]")) {
-            nvram.setAttribute("template", nvram.getTextContent());
-            nvram.setTextContent("");
-        }
+        copyUefiVariables();
         LSSerializer writer = ((DOMImplementationLS) document.getImplementation()).createLSSerializer();
         writer.getDomConfig().setParameter("xml-declaration", false);
         return writer.writeToString(document);
+    }
+
+    /** They hold the boot entry. libvirt copies the file that "template" names to one with the clone's name. */
+    private void copyUefiVariables() throws DriverException {
+        if (!text(root(), "os/loader").isBlank()) {
+            // With these, libvirt looks for a packaged firmware that has the template's variables, and finds none.
+            child(root(), "os").removeAttribute("firmware");
+            remove("os/firmware");
+        }
+        for (Element nvram : all(root(), "os/nvram[source or normalize-space()]")) {
+            String file = text(nvram, "source/@file | self::*[not(source)]");
+            if (file.isEmpty()) {
+                throw new DriverException("the template's UEFI variables are not in a file");
+            }
+            nvram.setAttribute("template", file);
+            if (nvram.hasAttribute("templateFormat")) {
+                nvram.setAttribute("templateFormat", nvram.getAttribute("format"));
+            }
+            nvram.removeAttribute("type");
+            nvram.setTextContent("");
+        }
     }
 
     private void addMark(Mark mark, Collection<String> pools) {
@@ -128,8 +182,15 @@ final class LibvirtDomain {
     private void replaceDisk(Element element, CloneOrder order) {
         Disk disk = disk(element);
         String directory = disk.path().substring(0, disk.path().lastIndexOf('/') + 1);
-        child(element, "source").setAttribute("file", directory + disk.volumeOf(order.mark()));
-        child(element, "driver").setAttribute("type", order.full() ? disk.format() : "qcow2");
+        String format = order.full() ? disk.format() : "qcow2";
+        // Outside the usual folders, AppArmor lets libvirt read an image only if its name has such an ending.
+        String volume = order.mark().uuid() + "-" + disk.device() + (format.equals("qcow2") ? ".qcow2" : ".img");
+        child(element, "source").setAttribute("file", directory + volume);
+        child(element, "driver").setAttribute("type", format);
+    }
+
+    private void remove(String path) {
+        all(root(), path).forEach(element -> element.getParentNode().removeChild(element));
     }
 
     private Element root() {

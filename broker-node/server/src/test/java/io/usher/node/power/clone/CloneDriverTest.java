@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.usher.core.model.power.Presence;
 import io.usher.node.power.DriverCall;
 import io.usher.node.power.DriverException;
+import io.usher.node.power.DriverProgram;
 import io.usher.node.power.DriverSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,9 +87,55 @@ class CloneDriverTest {
         assertThat(clone.mark()).isEqualTo(MARK.text());
         assertThat(clone.pools()).containsExactly("default");
         assertThat(clone.disks())
-                .containsExactly(new LibvirtDomain.Disk("vda", "/images/" + MARK.uuid() + "-vda", "qcow2"));
+                .containsExactly(new LibvirtDomain.Disk("vda", "/images/" + MARK.uuid() + "-vda.qcow2", "qcow2"));
         assertThat(xml)
                 .contains("/iso/debian.iso", MARK.mac(0), "passwd=\"kept\"", "<nvram template=\"/nvram/image.fd\"/>")
                 .doesNotContain("11111111", "52:54:00", "5901");
+    }
+
+    @Test
+    void aFullCopyOfARawDiskHasAnEndingThatAppArmorKnows() throws Exception {
+        String xml = new LibvirtDomain(TEMPLATE).toClone("c", new CloneOrder("image", MARK, true, ""), List.of());
+
+        assertThat(new LibvirtDomain(xml).volume("vda")).isEqualTo(MARK.uuid() + "-vda.img");
+    }
+
+    /** The forms in which libvirt 11.3 prints the variables. */
+    @ParameterizedTest
+    @ValueSource(strings = {">/nvram/image.fd", " type='file'> <source file='/nvram/image.fd'/> "})
+    void aUefiCloneHasTheTemplatesLoaderAndACopyOfItsVariables(String variables) throws Exception {
+        String template = """
+                <domain><os firmware='efi'>
+                  <firmware><feature enabled='yes' name='secure-boot'/></firmware>
+                  <loader type='pflash'>/OVMF/CODE.fd</loader>
+                  <nvram template='/OVMF/VARS.fd' templateFormat='raw' format='qcow2'%s</nvram>
+                </os></domain>""".formatted(variables);
+
+        assertThat(new LibvirtDomain(template).toClone("c", ORDER, List.of()))
+                .contains(">/OVMF/CODE.fd<")
+                .contains("<nvram format=\"qcow2\" template=\"/nvram/image.fd\" templateFormat=\"qcow2\"/>")
+                .doesNotContain("firmware");
+    }
+
+    @Test
+    void theCheckFailsIfLibvirtRefusesAClone() {
+        String virsh = """
+                case $1 in
+                  list) echo vm1 ;;
+                  domstate) echo shut off ;;
+                  dumpxml) echo "$0" ;;
+                  define) exit 1 ;;
+                esac""";
+        CloneDriver driver = new LibvirtClones(new DriverProgram(List.of("sh", "-c", virsh, TEMPLATE)));
+
+        assertThatThrownBy(() -> driver.check(call(), false)).hasMessageContaining("'define' exited");
+    }
+
+    @Test
+    void uefiVariablesThatCannotBeCopiedAreNotShared() throws Exception {
+        LibvirtDomain template =
+                new LibvirtDomain("<domain><os><nvram type='block'><source dev='/dev/vg/vars'/></nvram></os></domain>");
+
+        assertThatThrownBy(() -> template.toClone("c", ORDER, List.of())).hasMessageContaining("not in a file");
     }
 }

@@ -13,6 +13,7 @@ import io.usher.node.broker.KeptFiles;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.power.DriverCall;
+import io.usher.node.power.DriverProgram;
 import io.usher.node.power.DriverSettings;
 import io.usher.node.tls.ReloadedTls;
 import java.io.IOException;
@@ -83,16 +84,36 @@ class KeptCloneTest {
     }
 
     @Test
-    void recognizesALibvirtDomainAndFindsItsVolumes() throws Exception {
+    void recognizesALibvirtDomain() throws Exception {
         LibvirtDomain domain = new LibvirtDomain(Files.readString(KEPT.file("clone/libvirt.xml")));
 
         assertThat(mark.judge(domain.mark())).isEqualTo(Presence.OURS);
         assertThat(Mark.isOfSite(domain.mark(), "harbour")).isTrue();
         assertThat(domain.name()).isEqualTo(machine);
         assertThat(domain.pools()).containsExactly("default");
-        assertThat(domain.disks())
-                .singleElement()
-                .satisfies(disk -> assertThat(disk.path()).isEqualTo("/images/" + disk.volumeOf(mark)));
+    }
+
+    @Test
+    void finishesAndDeletesALibvirtDomainWhoseVolumeHasNoEnding() throws Exception {
+        Path volumes = Files.createFile(folder.resolve("volumes"));
+        String virsh = """
+                case $2 in
+                  list) echo %s ;;
+                  dumpxml) cat "$0" ;;
+                  domstate) echo shut off ;;
+                  vol-pool) echo default ;;
+                  vol-list) cat "$1" ;;
+                  vol-clone) echo "${5#--newname=}" >"$1" ;;
+                  vol-delete) sed -i "/^${4#--vol=}$/d" "$1" ;;
+                esac""".formatted(mark.uuid());
+        CloneDriver driver = new LibvirtClones(new DriverProgram(
+                List.of("sh", "-c", virsh, KEPT.file("clone/libvirt.xml").toString(), volumes.toString())));
+
+        driver.create(call(machine), order);
+        assertThat(volumes).hasContent(mark.uuid() + "-vda");
+
+        driver.delete(call(machine), mark);
+        assertThat(volumes).isEmptyFile();
     }
 
     @Test
