@@ -78,4 +78,22 @@ class FirstBootTest {
         assertThat(root.resolve("joined")).exists();
         assertThat(hook).doesNotExist();
     }
+
+    @Test
+    void executableHooksOfAnyNameRunInOrderUntilOneFails() throws Exception {
+        Path ran = root.resolve("ran");
+        for (String name : List.of("20 second", "10-join.sh", "10-join.sh~", "30-fails", "40-last")) {
+            Path file = machine.file(
+                    "etc/usher/first-boot.d/" + name,
+                    "#!/bin/sh\necho '%s' >>%s\ntest '%1$s' != 30-fails\n".formatted(name, ran));
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+        }
+        machine.file("etc/usher/first-boot.d/15-password", "exit 1");
+        Files.createDirectory(hook.resolveSibling("16-folder"));
+
+        boot("join", 1);
+
+        assertThat(Files.readAllLines(ran)).containsExactly("10-join.sh", "20 second", "30-fails");
+        assertThat(root.resolve("etc/usher/seed")).exists();
+    }
 }
