@@ -93,6 +93,18 @@ class SealTest {
     }
 
     @Test
+    void itChangesNothingWhileTheNetworkNeedsThisMachinesMacAddress() throws IOException {
+        machine.file("sys/class/net/eth0/address", "52:54:00:ab:cd:01\n");
+        machine.file("sys/class/net/eth0/uevent", "INTERFACE=eth0\n");
+        machine.file("etc/systemd/network/lan.network", "[Match]\nMACAddress=52:54:00:ab:cd:01\n");
+
+        assertThat(usher("host seal --yes").err()).contains("lan.network has the MAC address of eth0");
+
+        assertThat(SECRETS).allMatch(secret -> Files.exists(root.resolve(secret)));
+        assertThat(machine.changes()).isEmpty();
+    }
+
+    @Test
     void itDeletesTheKeyThatXrdpIsConfiguredWithThroughLinks() throws IOException {
         machine.file("etc/xrdp/xrdp.ini", "[Globals]\nport=3389\nkey_file=/etc/xrdp/own.key\n");
         Path key = machine.file("etc/pki/own.key", "secret");

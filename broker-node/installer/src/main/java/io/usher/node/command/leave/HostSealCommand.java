@@ -4,6 +4,7 @@ import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.option.Confirmation;
 import io.usher.node.command.setup.HostJoinCommand;
+import io.usher.node.command.setup.MacBindings;
 import io.usher.node.command.setup.MachineFolders;
 import io.usher.node.command.setup.MachineFolders.Service;
 import io.usher.node.command.setup.MachineService;
@@ -53,6 +54,7 @@ public final class HostSealCommand extends SetupCommand {
         if (Files.exists(folders.configuration(Service.AGENT))) {
             steps.add(new SetAside(folders.configuration(Service.AGENT)));
         }
+        steps.add(new MacBindings(folders.root()));
         steps.add(new ErasedIdentity(folders.root(), programs()));
         steps.add(new PrivateHooks(folders.etc("usher").resolve("first-boot.d")));
         steps.add(new Sealed(folders.etc("usher").resolve("sealed"), firstBoot));
