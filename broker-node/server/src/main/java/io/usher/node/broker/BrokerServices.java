@@ -22,7 +22,7 @@ import io.usher.node.api.agent.HostHealthGrpc;
 import io.usher.node.api.agent.LocalAgents;
 import io.usher.node.api.agent.LogonGrpc;
 import io.usher.node.api.agent.ShadowGrpc;
-import io.usher.node.api.application.ApplicationGrpc;
+import io.usher.node.api.application.MissingApplications;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;
 import io.usher.node.api.call.Tickets;
@@ -53,6 +53,7 @@ import io.usher.node.peer.PeerStatuses;
 import io.usher.node.peer.QuestionLink;
 import io.usher.node.peer.QuestionService;
 import io.usher.node.peer.SiteKeyService;
+import io.usher.node.peer.TemplateCatalogService;
 import io.usher.node.pki.TlsDirectory;
 import io.usher.node.primary.PingSchedule;
 import io.usher.node.primary.PrimaryDuties;
@@ -86,6 +87,7 @@ final class BrokerServices {
     private final BrokerSections sections;
     private final NotificationWiring notifications;
     private final StallCheck stalls;
+    private final CatalogWiring applications;
 
     /** The parts that the services of a broker need. */
     record Foundation(
@@ -111,6 +113,7 @@ final class BrokerServices {
         this.succession = new Succession(parts.replication(), parts.channels());
         this.factorKeys = new SiteKeyFiles(parts.config().storage().directory());
         this.notifications = new NotificationWiring(parts, threads);
+        this.applications = open.add(new CatalogWiring(parts, threads));
         this.stalls = new StallCheck(parts.replication(), parts.replication()::appliedIndex, parts.replication()::disk);
     }
 
@@ -162,7 +165,7 @@ final class BrokerServices {
                 logons(calls, notices, door),
                 new HostHealthGrpc(calls, allAgents(calls, notices)),
                 new ShadowGrpc(calls, allAgents(calls, notices)),
-                new ApplicationGrpc(calls, allAgents(calls, notices)),
+                applications.serve(calls, allAgents(calls, notices), threads),
                 agents);
         var all = AllServices.of(calls, watches, SiteConfigWiring.service(calls, parts, threads, configHooks), own);
         SiteServices services = new SiteServices(site(), new Health(), door, Optional.of(gate), all);
@@ -228,7 +231,8 @@ final class BrokerServices {
 
     private AgentGrpc agents(Calls calls, AgentNotices notices) {
         PingSchedule schedule = new PingSchedule(parts.config().pingInterval());
-        return new AgentGrpc(calls, new AgentGrpc.Collaborators(parts.pings(), schedule, notices));
+        MissingApplications causes = new MissingApplications(applications.catalogs());
+        return new AgentGrpc(calls, new AgentGrpc.Collaborators(parts.pings(), schedule, notices, causes));
     }
 
     private EnrollmentGrpc enrollment(Calls calls) {
@@ -290,6 +294,7 @@ final class BrokerServices {
                 succession.probes(),
                 new AccessRecordService(parts.record()),
                 new QuestionService(agents),
+                new TemplateCatalogService(applications.catalogs()),
                 rotation.forPeers(),
                 new SiteKeyService(factorKeys, threads.disk()),
                 new AuthorityService(tlsDirectory(), threads.disk()));

@@ -30,6 +30,7 @@ import io.usher.core.model.security.SiteDomain;
 import io.usher.node.api.access.Authorization;
 import io.usher.node.api.agent.AgentGrpc;
 import io.usher.node.api.agent.AgentNotices;
+import io.usher.node.api.agent.FailureCauses;
 import io.usher.node.api.agent.HostHealthGrpc;
 import io.usher.node.api.agent.LocalAgents;
 import io.usher.node.api.call.ApiSettings;
@@ -104,6 +105,8 @@ public final class ApiFixture implements AutoCloseable {
     CompletionStage<PingAnswer> pingAnswer =
             CompletableFuture.completedFuture(new PingAnswer.Renewed(new LogTime(5), Duration.ofSeconds(8)));
 
+    FailureCauses causes = (_, _, _) -> Optional.empty();
+
     final FakeControl control;
     final JoiningBrokers joiningBrokers = new JoiningBrokers();
     /** What is passed on to another broker. */
@@ -130,7 +133,10 @@ public final class ApiFixture implements AutoCloseable {
         agents = new AgentGrpc(
                 calls,
                 new AgentGrpc.Collaborators(
-                        (ping, deadline) -> pingAnswer, new PingSchedule(Duration.ofSeconds(1)), notices));
+                        (ping, deadline) -> pingAnswer,
+                        new PingSchedule(Duration.ofSeconds(1)),
+                        notices,
+                        (view, host, resource) -> causes.of(view, host, resource)));
         whatIf = new WhatIfGrpc(calls);
         backup = new BackupGrpc(calls);
         waiting = new AssignmentWatches(calls, tickets());

@@ -88,7 +88,7 @@ class ApplicationQuestionsTest {
         String name = InProcessServerBuilder.generateName();
         List<BrokerAgents> brokers = List.of(new LocalAgents(api.calls, api.notices), new OtherBroker());
         server = InProcessServerBuilder.forName(name)
-                .addService(new ApplicationGrpc(api.calls, () -> brokers))
+                .addService(new ApplicationGrpc(api.calls, () -> brokers, SampleApplications.noTemplates()))
                 .build()
                 .start();
         channel = InProcessChannelBuilder.forName(name).build();

@@ -6,6 +6,7 @@ import io.usher.core.model.security.UserName;
 import io.usher.node.api.agent.BrokerAgents;
 import io.usher.node.api.agent.HostHealthGrpc;
 import io.usher.node.api.application.ApplicationGrpc;
+import io.usher.node.api.application.TemplateCatalogs;
 import io.usher.node.api.call.Calls;
 import io.usher.node.wire.ApplicationLists;
 import io.usher.proto.v1.ApplicationAnswer;
@@ -15,6 +16,7 @@ import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectResponse.Question;
 import io.usher.proto.v1.HostCheckResult;
 import io.usher.proto.v1.HostCheckResult.Step.Result;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -34,7 +36,11 @@ public final class SampleApplications implements BrokerAgents {
     private SampleApplications() {}
 
     public static ApplicationGrpc service(Calls calls) {
-        return new ApplicationGrpc(calls, () -> List.of(new SampleApplications()));
+        return new ApplicationGrpc(calls, () -> List.of(new SampleApplications()), noTemplates());
+    }
+
+    static TemplateCatalogs noTemplates() {
+        return new TemplateCatalogs(Path.of("unused"), Runnable::run);
     }
 
     /** Only the agent of h1 is connected for checks. */

@@ -37,7 +37,10 @@ class SilentAgentTest {
             .addService(new AgentGrpc(
                     api.calls,
                     new AgentGrpc.Collaborators(
-                            (ping, deadline) -> api.pingAnswer, new PingSchedule(Duration.ofSeconds(1)), api.notices),
+                            (ping, deadline) -> api.pingAnswer,
+                            new PingSchedule(Duration.ofSeconds(1)),
+                            api.notices,
+                            api.causes),
                     TO_REGISTER))
             .build();
 

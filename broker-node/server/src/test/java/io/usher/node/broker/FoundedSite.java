@@ -10,6 +10,7 @@ import io.grpc.StatusRuntimeException;
 import io.usher.node.broker.config.PeerBroker;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.config.Address;
+import io.usher.node.power.DriverSettings;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.ClusterServiceGrpc;
 import io.usher.proto.v1.CreatePoolRequest;
@@ -40,6 +41,7 @@ final class FoundedSite implements AutoCloseable {
     private final Map<String, List<Integer>> ports = new HashMap<>();
     private final Map<String, PeerBroker> listening = new HashMap<>();
     private final List<Start> starts = new ArrayList<>();
+    private final List<DriverSettings> drivers = new ArrayList<>();
 
     /** A start that may take as long as others are missing. */
     final class Start {
@@ -192,6 +194,12 @@ final class FoundedSite implements AutoCloseable {
                 folder, Optional.of(new ServerConfig.Election(Duration.ofSeconds(2), Duration.ofSeconds(4))));
     }
 
+    /** Brokers that start from now on have this power driver. */
+    FoundedSite with(DriverSettings driver) {
+        drivers.add(driver);
+        return this;
+    }
+
     /** Where a broker is, wherever others look for it. */
     PeerBroker at(String id) throws IOException {
         if (!ports.containsKey(id)) {
@@ -267,7 +275,7 @@ final class FoundedSite implements AutoCloseable {
                 base.pingInterval(),
                 Optional.empty(),
                 base.notifications(),
-                List.of(),
+                List.copyOf(drivers),
                 base.logLevel()));
         starts.add(start);
         return start;

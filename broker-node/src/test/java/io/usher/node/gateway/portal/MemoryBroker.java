@@ -155,7 +155,11 @@ final class MemoryBroker implements AutoCloseable {
                         new HostHealthGrpc(calls, agents),
                         new AgentGrpc(
                                 calls,
-                                new AgentGrpc.Collaborators(pings, new PingSchedule(Duration.ofSeconds(1)), notices))));
+                                new AgentGrpc.Collaborators(
+                                        pings,
+                                        new PingSchedule(Duration.ofSeconds(1)),
+                                        notices,
+                                        (_, _, _) -> Optional.empty()))));
     }
 
     String address() {

@@ -31,7 +31,7 @@ public final class AgentGrpc extends AgentServiceGrpc.AgentServiceImplBase {
      * @param pings forwards pings to the primary
      * @param schedule how often agents are told to ping
      */
-    public record Collaborators(HostPings pings, PingSchedule schedule, AgentNotices notices) {}
+    public record Collaborators(HostPings pings, PingSchedule schedule, AgentNotices notices, FailureCauses causes) {}
 
     private final Calls calls;
     private final Collaborators collaborators;

@@ -71,7 +71,7 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
     private final AgentTakeover takeover;
     private final Caller caller = Caller.current();
     private final OpenQuestions questions = new OpenQuestions(this::send);
-    private final StreamInventories inventories = new StreamInventories();
+    private final StreamInventories inventories;
 
     private volatile Optional<HostId> host = Optional.empty();
     private volatile Optional<Life> life = Optional.empty();
@@ -89,6 +89,7 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
         this.calls = calls;
         this.agents = collaborators;
         this.takeover = takeover;
+        this.inventories = new StreamInventories(collaborators.causes());
     }
 
     @Override
@@ -238,6 +239,14 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
 
     private Checked check(RegisterHost command, BrokerView view) {
         NewHostCheck.require(view, caller, command);
+        // Nothing proves the claim, so an administrator must be able to find the host that makes it.
+        command.memory()
+                .filter(memory -> memory.revision() > view.applied().index())
+                .ifPresent(memory -> LOG.warn(
+                        "host {} has seen revision {}, which this site has not reached, so pools with a template pause;"
+                                + " unless the brokers were rolled back, revoke that host's certificate",
+                        command.id(),
+                        memory.revision()));
         Optional<Host> unchanged = view.host(command.id()).filter(known -> command.isInForce(known, view.applied()));
         return new Checked(command, unchanged.map(known -> registered(known, view)));
     }
@@ -324,7 +333,7 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
 
     private CompletionStage<Void> answer(Call call, long epoch, Reply reply, HostId speaker) {
         if (reply instanceof Redeemed redeemed) {
-            return RedeemResults.admitted(call, epoch, redeemed, speaker)
+            return RedeemResults.admitted(call, epoch, redeemed, speaker, agents.causes())
                     .thenAccept(result -> send(
                             ConnectResponse.newBuilder().setRedeemResult(result).build()));
         }

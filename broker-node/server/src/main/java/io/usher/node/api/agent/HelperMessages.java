@@ -4,6 +4,7 @@ import io.usher.core.command.ReportInventory;
 import io.usher.core.decide.assignment.Access;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.InventoryEntry;
@@ -13,11 +14,13 @@ import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.model.resource.ResourceState;
 import io.usher.core.model.session.FailedLaunch;
 import io.usher.core.model.session.Fence;
+import io.usher.core.model.session.LaunchFailureCause;
 import io.usher.core.model.session.LaunchOrder;
 import io.usher.core.model.session.OpenResources;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.mapping.EnumMapping;
 import io.usher.node.api.mapping.Names;
+import io.usher.node.api.mapping.SessionMapping;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse;
 import io.usher.proto.v1.Launch;
@@ -69,15 +72,33 @@ final class HelperMessages {
         return command.with(entries);
     }
 
+    /** Adds what is known of the causes of failed launches. */
+    static ReportInventory withCauses(ReportInventory command, BrokerView view, FailureCauses causes) {
+        if (!view.featureLevel().covers(FeatureLevel.OUTDATED_CLONES)) {
+            return command;
+        }
+        return command.with(command.entries().stream()
+                .map(entry -> entry.with(
+                        entry.openResources(),
+                        entry.failedLaunch()
+                                .map(failed -> failed.with(causes.of(view, command.host(), failed.resource())))))
+                .toList());
+    }
+
     /** Adds the launch to the answer that admits a user. */
     static ConnectResponse.RedeemResult withLaunch(
-            ConnectResponse.RedeemResult admitted, LaunchOrder order, boolean applicationsOnly) {
+            ConnectResponse.RedeemResult admitted,
+            LaunchOrder order,
+            Optional<LaunchFailureCause> cause,
+            boolean applicationsOnly) {
+        Launch.Builder launch = Launch.newBuilder()
+                .setKind(KINDS.toProto(order.kind()))
+                .setResource(Names.of(order.resource()))
+                .setDisplayName(order.displayName())
+                .setCommandLine(order.commandLine());
+        cause.ifPresent(known -> launch.setFailureCause(SessionMapping.toProto(known)));
         return admitted.toBuilder()
-                .setLaunch(Launch.newBuilder()
-                        .setKind(KINDS.toProto(order.kind()))
-                        .setResource(Names.of(order.resource()))
-                        .setDisplayName(order.displayName())
-                        .setCommandLine(order.commandLine()))
+                .setLaunch(launch)
                 .setApplicationsOnly(applicationsOnly)
                 .build();
     }

@@ -15,7 +15,7 @@ final class RedeemResults {
     private RedeemResults() {}
 
     static CompletionStage<ConnectResponse.RedeemResult> admitted(
-            Call call, long epoch, Redeemed redeemed, HostId speaker) {
+            Call call, long epoch, Redeemed redeemed, HostId speaker, FailureCauses causes) {
         ConnectResponse.RedeemResult result = AgentMapping.admitted(redeemed.user(), epoch);
         return call.read(Freshness.STALE, view -> {
                     ConnectResponse.RedeemResult checked =
@@ -24,7 +24,10 @@ final class RedeemResults {
                                     .build();
                     return redeemed.launch()
                             .map(order -> HelperMessages.withLaunch(
-                                    checked, order, HelperMessages.isApplicationsOnly(view, speaker)))
+                                    checked,
+                                    order,
+                                    causes.of(view, speaker, order.resource()),
+                                    HelperMessages.isApplicationsOnly(view, speaker)))
                             .orElse(checked);
                 })
                 .thenApply(found -> found.value());

@@ -36,8 +36,14 @@ final class StreamInventories {
      */
     private record Latest(long epoch, int entries, long committedEpoch, LogPosition asOf) {}
 
+    private final FailureCauses causes;
+
     // A stream handles one message at a time, on changing threads.
     private volatile Optional<Latest> latest = Optional.empty();
+
+    StreamInventories(FailureCauses causes) {
+        this.causes = causes;
+    }
 
     /** The host registers, so its next inventory is committed. */
     void forget() {
@@ -47,13 +53,16 @@ final class StreamInventories {
     /** Returns the core's answer, even a refusal. */
     CompletionStage<Reply> take(Call call, ConnectRequest.Inventory message, HostId host, HostIncarnation incarnation) {
         ReportInventory plain = AgentMapping.toCommand(message, host, incarnation);
-        ReportInventory inventory =
+        ReportInventory reported =
                 HelperMessages.hasReports(message) ? HelperMessages.withReports(plain, message) : plain;
-        return take(
-                call,
-                message.hasHealth()
-                        ? inventory.with(HealthMapping.toReport(message.getHealth(), call.siteLevel()))
-                        : inventory);
+        ReportInventory inventory = message.hasHealth()
+                ? reported.with(HealthMapping.toReport(message.getHealth(), call.siteLevel()))
+                : reported;
+        if (message.getEntriesList().stream().noneMatch(ConnectRequest.InventoryEntry::hasFailedLaunch)) {
+            return take(call, inventory);
+        }
+        return call.read(Freshness.STALE, view -> HelperMessages.withCauses(inventory, view, causes))
+                .thenCompose(explained -> take(call, explained.value()));
     }
 
     private CompletionStage<Reply> take(Call call, ReportInventory inventory) {

@@ -26,10 +26,10 @@ record ApplicationCheck(String program, String application) {
                         .setProgram(program)
                         .setApplication(application))
                 .build();
-        return survey.askAll(hosts, question, deadline).thenApply(this::findings);
+        return survey.askAll(hosts, question, deadline).thenApply(result -> findings(result, survey));
     }
 
-    private CheckApplicationResponse.Builder findings(HostSurvey.Result result) {
+    private CheckApplicationResponse.Builder findings(HostSurvey.Result result, HostSurvey survey) {
         List<HostId> missing = result.answers().entrySet().stream()
                 .filter(answer -> !answer.getValue().getInstalled())
                 .map(Map.Entry::getKey)
@@ -49,8 +49,14 @@ record ApplicationCheck(String program, String application) {
         if (!result.helperProblems().isEmpty()) {
             response.addWarnings(withoutHelper(result.helperProblems()));
         }
-        if (!result.unanswered().isEmpty()) {
-            response.addWarnings("Could not check " + HostSamples.describe(result.unanswered()) + ": no answer.");
+        List<HostId> silent = result.unanswered().stream()
+                .filter(host -> !survey.standIns().containsKey(host))
+                .toList();
+        if (!silent.isEmpty()) {
+            response.addWarnings("Could not check " + HostSamples.describe(silent) + ": no answer.");
+        } else if (result.answers().isEmpty() && !result.unanswered().isEmpty()) {
+            response.addWarnings("Could not check whether the template has \"" + program
+                    + "\": it is in no menu, and no clone is running.");
         }
         return response;
     }

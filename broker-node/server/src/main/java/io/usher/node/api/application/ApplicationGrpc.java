@@ -35,7 +35,9 @@ import io.usher.proto.v1.ListInstalledApplicationsRequest;
 import io.usher.proto.v1.ListInstalledApplicationsResponse;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -54,9 +56,10 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
 
     private final Calls calls;
     private final Supplier<List<BrokerAgents>> brokers;
+    private final TemplateCatalogs catalogs;
 
-    /** The hosts of some pools, and those of the pools that do not exist. */
-    private record PoolHosts(List<Host> found, List<PoolId> unknownPools) {
+    /** The hosts of some pools, the templates that answer for some of them, and the pools that do not exist. */
+    private record PoolHosts(List<Host> found, Map<HostId, TemplateCatalog> standIns, List<PoolId> unknownPools) {
         List<Host> require() {
             if (!unknownPools.isEmpty()) {
                 throw ApiException.of(Refusal.of(RefusalReason.POOL_NOT_FOUND, "pool", unknownPools.get(0)));
@@ -66,9 +69,10 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
     }
 
     /** Creates the service; {@code brokers} supplies all brokers of the site at present, including this one. */
-    public ApplicationGrpc(Calls calls, Supplier<List<BrokerAgents>> brokers) {
+    public ApplicationGrpc(Calls calls, Supplier<List<BrokerAgents>> brokers, TemplateCatalogs catalogs) {
         this.calls = calls;
         this.brokers = brokers;
+        this.catalogs = catalogs;
     }
 
     @Override
@@ -77,7 +81,7 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
         calls.answer(observer, call -> {
             PoolId pool = new FieldChecks().required("pool", () -> Names.pool(request.getPool()));
             return hostsOf(call, List.of(pool))
-                    .thenComposeAsync(hosts -> new PoolCatalog(survey())
+                    .thenComposeAsync(hosts -> new PoolCatalog(survey(hosts.value()))
                             .list(hosts.value().require(), within(call, LIST_TIMEOUT))
                             .thenApply(response ->
                                     response.setHeader(call.header(hosts)).build()));
@@ -93,27 +97,29 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
                 checks.violate("application", INVALID_ID);
             }
             HostId host = checks.required("host", () -> Names.host(request.getHost()));
-            return call.read(Freshness.LINEARIZABLE, view -> view.host(host).isPresent())
-                    .thenCompose(exists -> {
-                        if (!exists.value()) {
-                            throw ApiException.of(Refusal.of(RefusalReason.HOST_NOT_FOUND, "host", host));
-                        }
-                        return icon(host, request.getApplication(), within(call, ICON_TIMEOUT))
-                                .thenApply(icon -> GetApplicationIconResponse.newBuilder()
-                                        .setHeader(call.header(exists))
-                                        .setIcon(icon)
-                                        .build());
-                    });
+            return call.read(Freshness.LINEARIZABLE, view -> view.host(host)
+                            .map(found -> TemplateCatalogs.standInFor(view, found)))
+                    .thenCompose(found -> found.value()
+                            .orElseThrow(() -> ApiException.of(Refusal.of(RefusalReason.HOST_NOT_FOUND, "host", host)))
+                            .map(template -> storedIcon(template, request.getApplication()))
+                            .orElseGet(() -> icon(host, request.getApplication(), within(call, ICON_TIMEOUT)))
+                            .thenApply(png -> GetApplicationIconResponse.newBuilder()
+                                    .setHeader(call.header(found))
+                                    .setIcon(png.isEmpty() ? "" : dataUrl(host, png))
+                                    .build()));
         });
     }
 
-    private CompletionStage<String> icon(HostId host, String application, Deadline deadline) {
-        return survey().ask(
-                        host,
-                        ApplicationQuestion.newBuilder().setIconOf(application).build(),
-                        deadline)
+    private CompletionStage<ByteString> storedIcon(TemplateCatalog.Key key, String application) {
+        return catalogs.whole(key.pool(), key.template(), 0)
+                .thenApply(stored -> stored.map(catalog -> catalog.getIconsMap().get(application))
+                        .orElse(ByteString.EMPTY));
+    }
+
+    private CompletionStage<ByteString> icon(HostId host, String application, Deadline deadline) {
+        return new HostSurvey(brokers.get())
+                .ask(host, ApplicationQuestion.newBuilder().setIconOf(application).build(), deadline)
                 .thenApply(answer -> answer.map(ApplicationAnswer::getIcon)
-                        .map(png -> png.isEmpty() ? "" : dataUrl(host, png))
                         .orElseThrow(() -> ApiException.of(
                                 ErrorReason.ERROR_REASON_AGENT_UNAVAILABLE,
                                 new Detail("asked", "host " + host),
@@ -147,7 +153,7 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
                 List<Host> eligible = hosts.value().require().stream()
                         .filter(host -> host.settings().labels().containsAll(labels.get()))
                         .toList();
-                return check.run(survey(), eligible, within(call, CHECK_TIMEOUT))
+                return check.run(survey(hosts.value()), eligible, within(call, CHECK_TIMEOUT))
                         .thenApply(response ->
                                 response.setHeader(call.header(hosts)).build());
             });
@@ -168,18 +174,23 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
         return checks;
     }
 
-    private static CompletionStage<ReadResult<PoolHosts>> hostsOf(Call call, List<PoolId> pools) {
-        return call.read(
-                Freshness.LINEARIZABLE,
-                view -> new PoolHosts(
-                        pools.stream()
-                                .flatMap(pool -> view.hostsOf(pool).stream())
-                                .toList(),
-                        pools.stream().filter(pool -> view.pool(pool).isEmpty()).toList()));
+    private CompletionStage<ReadResult<PoolHosts>> hostsOf(Call call, List<PoolId> pools) {
+        return call.read(Freshness.LINEARIZABLE, view -> {
+            List<Host> hosts =
+                    pools.stream().flatMap(pool -> view.hostsOf(pool).stream()).toList();
+            Map<HostId, TemplateCatalog> standIns = new HashMap<>();
+            hosts.forEach(host -> TemplateCatalogs.standInFor(view, host)
+                    .flatMap(catalogs::find)
+                    .ifPresent(catalog -> standIns.put(host.id(), catalog)));
+            return new PoolHosts(
+                    hosts,
+                    standIns,
+                    pools.stream().filter(pool -> view.pool(pool).isEmpty()).toList());
+        });
     }
 
-    private HostSurvey survey() {
-        return new HostSurvey(brokers.get());
+    private HostSurvey survey(PoolHosts hosts) {
+        return new HostSurvey(brokers.get(), hosts.standIns());
     }
 
     private static Deadline within(Call call, Duration timeout) {

@@ -19,8 +19,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Sends one request to several hosts, whichever brokers their agents are connected to. */
-record HostSurvey(List<BrokerAgents> brokers) {
+/**
+ * Sends one request to several hosts, whichever brokers their agents are connected to.
+ *
+ * @param standIns answer for hosts whose clones do not run
+ */
+record HostSurvey(List<BrokerAgents> brokers, Map<HostId, TemplateCatalog> standIns) {
     /** The replies of this many hosts fit into one message between brokers. Further hosts count as unanswered. */
     private static final int MAX_HOSTS = 10_000;
 
@@ -35,10 +39,14 @@ record HostSurvey(List<BrokerAgents> brokers) {
             List<HostId> unsupported,
             Map<HostId, String> helperProblems) {}
 
-    /** Asks the hosts that are up and have an agent. */
+    HostSurvey(List<BrokerAgents> brokers) {
+        this(brokers, Map.of());
+    }
+
+    /** Asks the hosts that are up and have an agent, and those for which a template answers. */
     CompletionStage<Result> askAll(List<Host> hosts, ApplicationQuestion question, Deadline deadline) {
         List<HostId> asked = hosts.stream()
-                .filter(host -> host.isUp() && !isAgentless(host))
+                .filter(host -> (host.isUp() && !isAgentless(host)) || standIns.containsKey(host.id()))
                 .map(Host::id)
                 .sorted(Comparator.comparing(HostId::value))
                 .limit(MAX_HOSTS)
@@ -52,8 +60,24 @@ record HostSurvey(List<BrokerAgents> brokers) {
                 .thenApply(replies -> Optional.ofNullable(replies.get(host)).flatMap(SurveyReply::answer));
     }
 
-    /** Ends as soon as every host has replied, so that a broker that hangs costs no time unless it has agents. */
     private CompletionStage<Map<HostId, SurveyReply>> replies(
+            List<HostId> hosts, ApplicationQuestion question, Deadline deadline) {
+        List<HostId> running =
+                hosts.stream().filter(host -> !standIns.containsKey(host)).toList();
+        return repliesOfAgents(running, question, deadline).thenApply(ofAgents -> {
+            Map<HostId, SurveyReply> replies = new HashMap<>(ofAgents);
+            for (HostId host : hosts) {
+                Optional.ofNullable(standIns.get(host))
+                        .flatMap(catalog -> catalog.answer(question)
+                                .map(answer -> new SurveyReply(host, Optional.of(answer), catalog.helperProblem())))
+                        .ifPresent(reply -> replies.put(host, reply));
+            }
+            return replies;
+        });
+    }
+
+    /** Ends as soon as every host has replied, so that a broker that hangs costs no time unless it has agents. */
+    private CompletionStage<Map<HostId, SurveyReply>> repliesOfAgents(
             List<HostId> hosts, ApplicationQuestion question, Deadline deadline) {
         if (hosts.isEmpty() || deadline.isOver()) {
             return CompletableFuture.completedFuture(Map.of());

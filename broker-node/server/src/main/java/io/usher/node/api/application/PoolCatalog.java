@@ -38,7 +38,7 @@ record PoolCatalog(HostSurvey survey) {
     /** Hosts that are asked for one list, one after the other. */
     private static final int MAX_ATTEMPTS = 2;
 
-    private static final ApplicationQuestion DIGEST = ApplicationQuestion.newBuilder()
+    static final ApplicationQuestion DIGEST = ApplicationQuestion.newBuilder()
             .setDigest(ApplicationQuestion.Digest.getDefaultInstance())
             .build();
 
@@ -84,18 +84,24 @@ record PoolCatalog(HostSurvey survey) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         HostId source = hosts.get(attempt);
-        return pages(source, ApplicationAnswer.getDefaultInstance(), share(deadline, attemptsLeft))
-                .thenCompose(list -> {
-                    List<Entry> entries = list.getEntriesList();
-                    if (entries.stream().allMatch(ApplicationLists::isValid)
-                            && ApplicationLists.digest(entries).equals(digest)) {
-                        Map<String, Entry> byId = entries.stream()
-                                .collect(Collectors.toMap(Entry::getId, entry -> entry, (first, second) -> first));
-                        return CompletableFuture.completedFuture(
-                                Optional.of(new Group(hosts, source, byId, list.getSkippedList())));
-                    }
-                    return read(digest, hosts, attempt + 1, deadline);
-                });
+        return listOf(source, digest, share(deadline, attemptsLeft)).thenCompose(list -> {
+            if (list.isEmpty()) {
+                return read(digest, hosts, attempt + 1, deadline);
+            }
+            Map<String, Entry> byId = list.get().getEntriesList().stream()
+                    .collect(Collectors.toMap(Entry::getId, entry -> entry, (first, second) -> first));
+            return CompletableFuture.completedFuture(
+                    Optional.of(new Group(hosts, source, byId, list.get().getSkippedList())));
+        });
+    }
+
+    /** Returns the whole list of a host with its digest; empty if it is late, invalid or has another digest. */
+    CompletionStage<Optional<ApplicationAnswer>> listOf(HostId host, ByteString digest, Deadline deadline) {
+        ApplicationAnswer empty =
+                ApplicationAnswer.newBuilder().setDigest(digest).build();
+        return pages(host, empty, deadline).thenApply(found -> Optional.of(found)
+                .filter(list -> list.getEntriesList().stream().allMatch(ApplicationLists::isValid))
+                .filter(list -> ApplicationLists.digest(list.getEntriesList()).equals(digest)));
     }
 
     /** Returns as much as the host sends within the limits. The digest shows whether that is all. */
@@ -107,8 +113,10 @@ record PoolCatalog(HostSurvey survey) {
             ApplicationAnswer page = answer.orElse(ApplicationAnswer.getDefaultInstance());
             ApplicationAnswer list = before.toBuilder()
                     .addAllEntries(Iterables.limit(page.getEntriesList(), ApplicationLists.MAX_ENTRIES - known))
-                    .addAllSkipped(Iterables.limit(
-                            page.getSkippedList(), ApplicationLists.MAX_SKIPPED - before.getSkippedCount()))
+                    .addAllSkipped(page.getSkippedList().stream()
+                            .limit(ApplicationLists.MAX_SKIPPED - before.getSkippedCount())
+                            .map(file -> ApplicationLists.skipped(file.getId(), file.getReason()))
+                            .toList())
                     .build();
             return list.getEntriesCount() > known && page.getMore()
                     ? pages(host, list, deadline)
@@ -146,7 +154,7 @@ record PoolCatalog(HostSurvey survey) {
         Map<Skipped, HostId> hosts = new LinkedHashMap<>();
         for (Group group : groups) {
             for (Skipped file : group.skipped()) {
-                hosts.putIfAbsent(ApplicationLists.skipped(file.getId(), file.getReason()), group.source());
+                hosts.putIfAbsent(file, group.source());
             }
         }
         return hosts.entrySet().stream()
