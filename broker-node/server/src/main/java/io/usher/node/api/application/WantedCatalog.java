@@ -55,7 +55,8 @@ record WantedCatalog(Key key, List<Host> sources, List<String> commandLines) {
                 .map(TemplateVersion::template);
         return Stream.concat(known, clones.stream().map(WantedCatalog::templateOf))
                 .distinct()
-                .map(template -> new WantedCatalog(new Key(pool.id(), template), sources(clones, template), commandLines))
+                .map(template ->
+                        new WantedCatalog(new Key(pool.id(), template), sources(clones, template), commandLines))
                 .toList();
     }
 
