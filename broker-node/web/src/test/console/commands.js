@@ -19,6 +19,7 @@ import { dropRule, setRule } from "./notify.js";
 import { dropSchedule, plan } from "./plan.js";
 import { editPool } from "./pool-form.js";
 import { trustHost } from "./host-trust.js";
+import { endJobs } from "./host-usage.js";
 import { editPower } from "./power-form.js";
 import { resetHost, setMachine, startHost, stopHost } from "./power.js";
 import { resumePool, rollBack } from "./templates.js";
@@ -147,6 +148,7 @@ const FORMS = [
   [editPower(poweredLab), { template: "kvm:two", maxMachines: "4" }],
   [rollBack({ ...poweredLab, templateStatus: { rollback: { number: 1, template: "kvm:one" } } })],
   [resumePool({ ...poweredLab, templateStatus: { restored: true } })],
+  [endJobs("hosts/h1", "alice")],
   [trustHost("hosts/spare", {}, { certificateSha256: "ab".repeat(32), nla: true })],
   [grantRole(), { name: "help desk" }],
   [revokeRole({ identity: "group:help desk", role: "ROLE_OPERATOR" })],

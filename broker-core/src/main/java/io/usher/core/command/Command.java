@@ -32,6 +32,7 @@ public sealed interface Command
                 DeleteSchedule,
                 DeleteSignIn,
                 DisconnectSession,
+                EndJobs,
                 EndSession,
                 EnrollClone,
                 EnrollSecondFactor,

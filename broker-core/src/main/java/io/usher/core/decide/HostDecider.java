@@ -3,6 +3,7 @@ package io.usher.core.decide;
 import io.usher.core.command.AddHost;
 import io.usher.core.command.Answer.HostAnswer;
 import io.usher.core.command.CommandContext;
+import io.usher.core.command.EndJobs;
 import io.usher.core.command.MarkHostLost;
 import io.usher.core.command.MoveHost;
 import io.usher.core.command.RecordHostIdentity;
@@ -45,6 +46,7 @@ final class HostDecider {
 
     static final CommandTable<HostDecider> COMMANDS = CommandTable.of(HostDecider::new)
             .on(AddHost.class, HostDecider::add)
+            .on(EndJobs.class, HostDecider::endJobs)
             .on(MarkHostLost.class, HostDecider::markLost)
             .on(MoveHost.class, HostDecider::move)
             .on(RecordHostIdentity.class, HostDecider::recordIdentity)
@@ -246,6 +248,10 @@ final class HostDecider {
 
     private PowerDecider power() {
         return new PowerDecider(view, context);
+    }
+
+    private Ruling endJobs(EndJobs command) {
+        return view.host(command.host()).isPresent() ? Ruling.done() : notFound(command.host());
     }
 
     static Ruling notFound(HostId id) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.Answer;
 import io.usher.core.command.ChangeSettings;
+import io.usher.core.command.EndJobs;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.StoredNames;
 import io.usher.core.model.audit.AuditEntry;
@@ -20,7 +21,7 @@ final class ChangesAreOnRecord implements Invariant {
         List<AuditEntry> after = t.after().security().audit();
         boolean isChange = !t.step().command().isExemptFromAudit()
                 && t.outcome().reply() instanceof Answer
-                && !t.outcome().events().isEmpty();
+                && (!t.outcome().events().isEmpty() || t.step().command() instanceof EndJobs);
         if (!isChange) {
             assertThat(after).isEqualTo(before);
             return;

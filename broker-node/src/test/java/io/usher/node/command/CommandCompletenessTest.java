@@ -28,6 +28,7 @@ import io.usher.core.command.DeletePool;
 import io.usher.core.command.DeleteResource;
 import io.usher.core.command.DeleteSchedule;
 import io.usher.core.command.DisconnectSession;
+import io.usher.core.command.EndJobs;
 import io.usher.core.command.EndSession;
 import io.usher.core.command.FoundSite;
 import io.usher.core.command.GrantRole;
@@ -257,6 +258,7 @@ class CommandCompletenessTest {
         send("apply -f src/test/resources/io/usher/node/command/one-folder.yaml", ChangeSettings.class);
         send("host start h1", ControlHostPower.class);
         send("pool resume office", ResumePool.class);
+        send("host end-jobs h1 --user alice --yes", EndJobs.class);
         send("host move h1 --pool office --yes", MoveHost.class);
         send("host remove h1 --yes", RemoveHost.class);
         send("cluster set-time --yes", SetLogTime.class);

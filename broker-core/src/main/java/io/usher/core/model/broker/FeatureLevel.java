@@ -110,6 +110,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Outdated clones get users after current ones, and a failed launch says if they lack the application. */
     public static final FeatureLevel OUTDATED_CLONES = new FeatureLevel(7);
 
+    /** Pools set what one user may use of a host, and staff can end detached jobs. */
+    public static final FeatureLevel USER_QUOTAS = new FeatureLevel(7);
+
     /** Level 6 is released and frozen: a new command, field or decision needs level 7. */
     private static final int HIGHEST = 7;
 

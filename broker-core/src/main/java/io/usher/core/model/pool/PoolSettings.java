@@ -176,6 +176,9 @@ public record PoolSettings(
 
     /** The feature level from which a log may hold these settings. */
     public FeatureLevel needs() {
+        if (sessions.userQuota().isPresent()) {
+            return FeatureLevel.USER_QUOTAS;
+        }
         return disposableHomes ? FeatureLevel.HOME_FOLDERS : FeatureLevel.FIRST;
     }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
  *     Of no effect with one session per user, where all of them do
  * @param prelaunchHold how long a prelaunched session is held, 1 min to 24 h
  * @param idleTimeout time without input after which a user is disconnected, 10 s to 7 days; empty for no limit
+ * @param userQuota what one user may use of a host; empty for the defaults
  */
 public record SessionPolicy(
         boolean oneSessionPerUser,
@@ -25,7 +26,8 @@ public record SessionPolicy(
         UserLimit userLimit,
         boolean sessionSharing,
         Duration prelaunchHold,
-        @AddedLater(level = 5) Optional<Duration> idleTimeout) {
+        @AddedLater(level = 5) Optional<Duration> idleTimeout,
+        @AddedLater(level = 7) Optional<UserQuota> userQuota) {
 
     /** How long a prelaunched session is held by default. */
     public static final Duration DEFAULT_PRELAUNCH_HOLD = Duration.ofMinutes(10);
@@ -39,16 +41,24 @@ public record SessionPolicy(
     public SessionPolicy {
         requirePrelaunchHold(prelaunchHold);
         idleTimeout.ifPresent(SessionPolicy::requireIdleTimeout);
+        userQuota = userQuota.filter(quota -> !quota.equals(UserQuota.DEFAULTS));
     }
 
-    /** A policy without an idle timeout. */
+    /** A policy without an idle timeout, and with the default quota. */
     public SessionPolicy(
             boolean oneSessionPerUser,
             Optional<ReconnectMatch> reconnectMatch,
             UserLimit userLimit,
             boolean sessionSharing,
             Duration prelaunchHold) {
-        this(oneSessionPerUser, reconnectMatch, userLimit, sessionSharing, prelaunchHold, Optional.empty());
+        this(
+                oneSessionPerUser,
+                reconnectMatch,
+                userLimit,
+                sessionSharing,
+                prelaunchHold,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** A policy under which every application has a session of its own. */

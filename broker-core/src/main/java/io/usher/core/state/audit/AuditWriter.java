@@ -4,6 +4,7 @@ import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.CreateSignIn;
+import io.usher.core.command.EndJobs;
 import io.usher.core.command.MoveHost;
 import io.usher.core.command.Reply;
 import io.usher.core.command.ResumePool;
@@ -72,7 +73,8 @@ public final class AuditWriter {
     public static Optional<AuditEntry> entry(
             BrokerView before, CommandContext context, Command command, Reply reply, List<Event> events) {
         Optional<UserName> renamed = renamed(before, command);
-        if ((command.isExemptFromAudit() && renamed.isEmpty()) || events.isEmpty() || !(reply instanceof Answer)) {
+        boolean hasEffect = !events.isEmpty() || command instanceof EndJobs;
+        if ((command.isExemptFromAudit() && renamed.isEmpty()) || !hasEffect || !(reply instanceof Answer)) {
             return Optional.empty();
         }
         AuditWriter writer = new AuditWriter(before);
@@ -122,6 +124,9 @@ public final class AuditWriter {
         }
         if (command instanceof ResumePool resume) {
             add("pools/" + resume.id(), "resumed", "", "true");
+        }
+        if (command instanceof EndJobs end) {
+            add("hosts/" + end.host(), "jobsOf", "", end.user().value());
         }
         if (command instanceof MoveHost move) {
             String pool =

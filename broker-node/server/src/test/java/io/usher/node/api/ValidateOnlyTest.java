@@ -160,6 +160,7 @@ class ValidateOnlyTest {
         change("ControlHostLogons", "name: 'hosts/h1' logon_control: LOGON_CONTROL_DRAIN");
         change("ControlPoolLogons", "name: 'pools/office' logon_control: LOGON_CONTROL_ENABLED");
         change("CreateBinding", "binding { host: 'hosts/h1' pool: 'pools/office' user: 'alice' }");
+        attempt("EndJobs", "name: 'hosts/h1' user: 'alice'");
         change("DeleteBinding", "name: 'bindings/h1'");
     }
 

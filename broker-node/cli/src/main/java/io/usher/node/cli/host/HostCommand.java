@@ -49,6 +49,8 @@ import picocli.CommandLine.Parameters;
     HostCommand.Describe.class,
     HistoryCommand.OfHost.class,
     HostCheckCommand.class,
+    HostTopCommand.class,
+    HostEndJobsCommand.class,
     HostTrustCommand.class,
     HostCommand.Update.class,
     HostCommand.Drain.class,

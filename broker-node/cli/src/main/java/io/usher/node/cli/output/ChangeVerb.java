@@ -13,6 +13,7 @@ public enum ChangeVerb {
     DISABLE("Disabled"),
     ENABLE("Enabled"),
     GRANT("Granted"),
+    KILL("Killed"),
     MOVE("Moved"),
     PROMOTE("Promoted"),
     PUBLISH("Published"),

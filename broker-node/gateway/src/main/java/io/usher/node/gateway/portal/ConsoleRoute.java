@@ -25,6 +25,7 @@ import io.usher.proto.v1.DecisionServiceGrpc;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
 import io.usher.proto.v1.FolderServiceGrpc;
 import io.usher.proto.v1.GatewayServiceGrpc;
+import io.usher.proto.v1.HostHealthServiceGrpc;
 import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.HostServiceGrpc;
 import io.usher.proto.v1.LoadHistoryServiceGrpc;
@@ -76,6 +77,8 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
                             EnrollmentServiceGrpc.getRevokeCredentialMethod(),
                             GatewayServiceGrpc.getListGatewaysMethod(),
                             GatewayServiceGrpc.getRemoveGatewayMethod(),
+                            HostHealthServiceGrpc.getGetHostUsageMethod(),
+                            HostHealthServiceGrpc.getEndJobsMethod(),
                             HostIdentityServiceGrpc.getTrustHostMethod(),
                             SecondFactorServiceGrpc.getListSecondFactorsMethod(),
                             SecondFactorServiceGrpc.getResetSecondFactorsMethod(),

@@ -16,7 +16,11 @@ import io.usher.proto.v1.CheckHostRequest;
 import io.usher.proto.v1.CheckHostResponse;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectResponse.Question;
+import io.usher.proto.v1.EndJobsRequest;
+import io.usher.proto.v1.EndJobsResponse;
 import io.usher.proto.v1.ErrorReason;
+import io.usher.proto.v1.GetHostUsageRequest;
+import io.usher.proto.v1.GetHostUsageResponse;
 import io.usher.proto.v1.HostCheckResult;
 import io.usher.proto.v1.HostCheckResult.Step;
 import io.usher.proto.v1.HostHealthServiceGrpc;
@@ -25,7 +29,7 @@ import io.usher.proto.v1.ReportLogonResponse;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Takes reports about logons, and has agents check their hosts. */
+/** Takes reports about logons, and has agents check and measure their hosts. */
 public final class HostHealthGrpc extends HostHealthServiceGrpc.HostHealthServiceImplBase {
 
     private static final Question CHECK =
@@ -59,6 +63,16 @@ public final class HostHealthGrpc extends HostHealthServiceGrpc.HostHealthServic
                         .thenApply(answer -> response(host, answer));
             });
         });
+    }
+
+    @Override
+    public void getHostUsage(GetHostUsageRequest request, StreamObserver<GetHostUsageResponse> observer) {
+        calls.answer(observer, call -> HostUsageCalls.usage(call, brokers.get(), request));
+    }
+
+    @Override
+    public void endJobs(EndJobsRequest request, StreamObserver<EndJobsResponse> observer) {
+        calls.answer(request, observer, call -> HostUsageCalls.endJobs(call, brokers.get(), request));
     }
 
     private static CheckHostResponse response(Host host, Answer answer) {

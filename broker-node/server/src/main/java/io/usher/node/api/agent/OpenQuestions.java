@@ -97,7 +97,7 @@ final class OpenQuestions {
             case CHECK_ACCOUNT -> ask(question, registration.getChecksAccounts(), passwords);
             case APPLICATIONS -> ask(question, registration.getListsApplications(), applications);
             // A simulated agent has no session host to check, and prepares no logons either.
-            case CHECK_HOST -> ask(question, registration.getPreparesLogons(), applications);
+            case CHECK_HOST, USAGE, END_JOBS -> ask(question, registration.getPreparesLogons(), applications);
             case SHADOW ->
                 registration.getSharesScreens()
                         ? ask(question, true, shadows)

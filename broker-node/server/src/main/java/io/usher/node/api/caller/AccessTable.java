@@ -213,7 +213,7 @@ public final class AccessTable {
         rows(HostServiceGrpc.SERVICE_NAME, READERS_FOR_ANYBODY, "ListAgentlessHosts");
         rows(HostServiceGrpc.SERVICE_NAME, OPERATORS, "ControlHostLogons", "StartHost", "StopHost");
         rows(HostServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "ResetHost");
-        rows(HostHealthServiceGrpc.SERVICE_NAME, OPERATORS, "CheckHost");
+        rows(HostHealthServiceGrpc.SERVICE_NAME, OPERATORS, "CheckHost", "GetHostUsage", "EndJobs");
         rows(HostHealthServiceGrpc.SERVICE_NAME, USERS, "ReportLogon");
         rows(HostIdentityServiceGrpc.SERVICE_NAME, ADMINISTRATORS, "TrustHost");
         rows(HostIdentityServiceGrpc.SERVICE_NAME, roles(Role.GATEWAY, Role.PORTAL), "ReportHostIdentity");

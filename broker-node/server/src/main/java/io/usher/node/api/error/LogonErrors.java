@@ -42,6 +42,10 @@ final class LogonErrors {
                 row(
                         Code.FAILED_PRECONDITION,
                         "session {session} cannot be shown: {detail}; fix the cause and try again"),
+                "CANNOT_END_JOBS",
+                row(
+                        Code.FAILED_PRECONDITION,
+                        "no jobs were ended on host {host}: {detail}; see 'usher host top {host}'"),
                 "SIGN_IN_REQUIRED",
                 row(
                         Code.PERMISSION_DENIED,

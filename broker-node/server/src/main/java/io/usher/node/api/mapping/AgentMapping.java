@@ -240,6 +240,7 @@ public final class AgentMapping {
         var answer = ConnectResponse.InventoryTaken.newBuilder();
         PoolMapping.idleTimeout(view, host).ifPresent(answer::setIdleTimeout);
         view.host(host).flatMap(known -> MemoryMapping.files(known, view)).ifPresent(answer::setFiles);
+        view.host(host).map(known -> UserQuotaMapping.of(known, view)).ifPresent(answer::setUserQuota);
         return answer.build();
     }
 

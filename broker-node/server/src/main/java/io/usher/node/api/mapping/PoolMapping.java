@@ -15,6 +15,7 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.pool.SessionPolicy;
 import io.usher.core.model.pool.SessionTimeouts;
+import io.usher.core.model.pool.UserQuota;
 import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.resource.Route;
 import io.usher.core.model.session.ReconnectMatch;
@@ -119,8 +120,15 @@ public final class PoolMapping {
                 () -> HostPolicyMapping.given(pool.hasIdleTimeout(), pool.getIdleTimeout())
                         .map(Times::duration)
                         .map(SessionPolicy::requireIdleTimeout));
+        Supplier<UserQuota> quota = UserQuotaMapping.quota(checks, pool);
         return () -> new SessionPolicy(
-                oneSession, match.get(), limit.get(), pool.getSessionSharing(), hold.get(), idle.get());
+                oneSession,
+                match.get(),
+                limit.get(),
+                pool.getSessionSharing(),
+                hold.get(),
+                idle.get(),
+                Optional.of(quota.get()));
     }
 
     private static Supplier<HostPolicy> hosts(FieldChecks checks, io.usher.proto.v1.Pool pool) {
@@ -175,6 +183,7 @@ public final class PoolMapping {
         settings.sessions().idleTimeout().map(Times::of).ifPresent(builder::setIdleTimeout);
         settings.hosts().pendingLogonLimit().ifPresent(builder::setPendingLogonLimit);
         HostPolicyMapping.fill(settings.hosts().timeouts(), builder::setLingerTimeout, builder::setDisconnectedTimeout);
+        UserQuotaMapping.fill(settings.sessions().userQuota().orElse(UserQuota.DEFAULTS), builder);
         CounterMapping.fill(settings.counters(), builder);
         ScalingMapping.fill(settings.autoscale(), builder);
         PowerMapping.fill(settings.powerPolicy(), builder);

@@ -2,6 +2,7 @@ package io.usher.node.replication.codec;
 
 import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
+import io.usher.core.command.EndJobs;
 import io.usher.core.command.MoveHost;
 import io.usher.core.command.RenewCertificate;
 import io.usher.core.model.LogTime;
@@ -10,6 +11,7 @@ import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.RevokedHolder;
+import io.usher.core.model.security.UserName;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +28,7 @@ final class EnrollmentSamples {
 
     static final List<Command> COMMANDS = List.of(
             new RenewCertificate(JoinPurpose.HOST, "h1", KEY, HOST.issued(), "1".repeat(64), "10.0.0.7"),
+            new EndJobs(new HostId("h1"), new UserName("alice")),
             new MoveHost(new HostId("h1"), POOL));
 
     static final RevokedHolder REVOKED = new RevokedHolder("cn:h1", "ou:agents", new LogTime(5));

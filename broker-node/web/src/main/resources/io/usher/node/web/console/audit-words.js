@@ -38,6 +38,7 @@ const SENTENCES = {
   CreateBinding: (entry) => `assigned ${things(entry, "hosts/")} to ${valueName("owner", value(entry, "owner"))}`,
   CreateJoinToken: (entry) => `created ${token(entry)}`,
   DeleteBinding: (entry) => `took ${things(entry, "hosts/")} from ${valueName("owner", value(entry, "owner"))}`,
+  EndJobs: (entry) => `asked to end the jobs of ${value(entry, "jobsOf")} on ${things(entry, "hosts/")}`,
   GrantRole: (entry) => `granted the role ${value(entry, "role").toLowerCase()} to ${grantee(entry)}`,
   PromoteBroker: () => "asked for a change of the primary",
   RaiseFeatureLevel: () => "raised the site's feature level",

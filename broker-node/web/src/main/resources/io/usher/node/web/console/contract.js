@@ -20,6 +20,7 @@ export const CALLS = {
   "EnrollmentService/ListJoinTokens": ["pageSize", "pageToken", "consistency"],
   "FolderService/ListFolders": ["pageSize", "pageToken", "consistency"],
   "GatewayService/ListGateways": ["consistency"],
+  "HostHealthService/GetHostUsage": ["name"],
   "HostService/GetHost": ["name", "consistency"],
   "HostService/ListHosts": [
     "pageSize", "pageToken", "consistency", "pool", "state", "idContains", "closedOnly", "order", "lowestFirst",
@@ -124,6 +125,8 @@ export const ROLES = {
   "SecondFactorService/ResetSecondFactors": ["ROLE_ADMIN", "ROLE_OPERATOR"],
   "SignInService/SignOutUser": ["ROLE_ADMIN", "ROLE_OPERATOR"],
   "SignInAttemptService/UnlockSignIn": ["ROLE_ADMIN", "ROLE_OPERATOR"],
+  "HostHealthService/EndJobs": ["ROLE_ADMIN", "ROLE_OPERATOR"],
+  "HostHealthService/GetHostUsage": ["ROLE_ADMIN", "ROLE_OPERATOR"],
   "HostIdentityService/TrustHost": ["ROLE_ADMIN"],
 };
 
@@ -237,6 +240,7 @@ export const MESSAGES = {
   "DeleteScheduleResponse": {"header": "ResponseHeader"},
   "DisconnectSessionResponse": {"header": "ResponseHeader", "session": "Session"},
   "DomainAlias": {"alias": "text", "domain": "text"},
+  "EndJobsResponse": {"header": "ResponseHeader"},
   "EndSessionResponse": {"header": "ResponseHeader", "session": "Session"},
   "ExplainDecisionResponse": {"header": "ResponseHeader", "decision": "Decision"},
   "FilterFinding": {"owner": "text", "ruleId": "text", "effect": "text", "unknown": "text[]"},
@@ -272,6 +276,7 @@ export const MESSAGES = {
     "sharedAddress": "SharedAddress", "conditions": "SiteCondition[]",
   },
   "GetHostResponse": {"header": "ResponseHeader", "host": "Host"},
+  "GetHostUsageResponse": {"usage": "HostUsage", "problem": "text"},
   "GetKnownGroupsResponse": {"header": "ResponseHeader", "groups": "text[]", "truncated": "flag"},
   "GetLoadHistoryResponse": {"header": "ResponseHeader", "step": "span", "intervals": "LoadInterval[]"},
   "GetSecuritySettingsResponse": {
@@ -300,6 +305,11 @@ export const MESSAGES = {
   "HostIdentity": {"certificateSha256": "text", "nla": "flag"},
   "HostSample": {"count": "number", "hosts": "text[]"},
   "HostTrust": {"trusted": "HostIdentity", "proof": "text", "presented": "HostIdentity", "changed": "flag"},
+  "HostUsage": {"entries": "HostUsage.Entry[]"},
+  "HostUsage.Entry": {
+    "user": "text", "kind": "text", "session": "text", "cpuPermille": "number", "memoryBytes": "number",
+    "processCount": "number", "programs": "text[]",
+  },
   "InstallPortalCertificateResponse": {
     "header": "ResponseHeader", "dnsNames": "text[]", "expireTime": "time", "notes": "text[]",
   },
@@ -382,16 +392,16 @@ export const MESSAGES = {
     "hostCount": "number", "sessionCount": "number", "seatCount": "number", "counterWeights": "CounterWeights",
     "hostWeight": "number", "minOpenHosts": "number", "reconnectMatch": "text", "userSessionLimit": "number",
     "overUserSessionLimit": "text", "lingerTimeout": "span", "disconnectedTimeout": "span", "idleTimeout": "span",
-    "autoscaleMinHosts": "number", "autoscaleMaxHosts": "number", "scaleUpPercent": "number",
-    "scaleDownPercent": "number", "scaleHoldTime": "span", "routes": "Route[]", "dedicated": "text",
-    "bindingUnused": "span", "sessionSharing": "flag", "prelaunchHold": "span", "customCounters": "CustomCounter[]",
-    "seatCost": "SeatCost", "openHostCount": "number", "lostHostCount": "number", "freeSeatCount": "number",
-    "waitingCount": "number", "openSeatCount": "number", "autoPower": "flag", "minRunningHosts": "number",
-    "spareSeats": "number", "stopDelay": "span", "startTimeout": "span", "scheduledMinimums": "ScheduledMinimum[]",
-    "holidays": "text[]", "timeZone": "text", "resetAfterLogOff": "flag", "disposableHomes": "flag",
-    "stopAgentless": "flag", "template": "text", "maxMachines": "number", "templateStatus": "TemplateStatus",
-    "offHostCount": "number", "startingHostCount": "number", "failedHostCount": "number",
-    "unhealthyHostCount": "number",
+    "userMemoryPercent": "number", "userCpuPercent": "number", "userTaskLimit": "number", "autoscaleMinHosts": "number",
+    "autoscaleMaxHosts": "number", "scaleUpPercent": "number", "scaleDownPercent": "number", "scaleHoldTime": "span",
+    "routes": "Route[]", "dedicated": "text", "bindingUnused": "span", "sessionSharing": "flag",
+    "prelaunchHold": "span", "customCounters": "CustomCounter[]", "seatCost": "SeatCost", "openHostCount": "number",
+    "lostHostCount": "number", "freeSeatCount": "number", "waitingCount": "number", "openSeatCount": "number",
+    "autoPower": "flag", "minRunningHosts": "number", "spareSeats": "number", "stopDelay": "span",
+    "startTimeout": "span", "scheduledMinimums": "ScheduledMinimum[]", "holidays": "text[]", "timeZone": "text",
+    "resetAfterLogOff": "flag", "disposableHomes": "flag", "stopAgentless": "flag", "template": "text",
+    "maxMachines": "number", "templateStatus": "TemplateStatus", "offHostCount": "number",
+    "startingHostCount": "number", "failedHostCount": "number", "unhealthyHostCount": "number",
   },
   "Power": {
     "state": "text", "stateTime": "time", "cause": "text", "failure": "PowerFailure", "clean": "flag",
@@ -637,6 +647,18 @@ export const SETTINGS = {
   "Pool.idleTimeout": {
     label: "Idle timeout", min: "10s", max: "7d", unset: "never", option: "idle-timeout",
     comment: "Time without input after which a user is disconnected, with a warning before.",
+  },
+  "Pool.userMemoryPercent": {
+    label: "Memory per user (%)", min: "10", max: "100", zero: "automatic", option: "user-memory-percent",
+    comment: "Percentage of a host's memory that one user may use; 100 is no limit. Automatic is 75, or 90 on a host with one seat.",
+  },
+  "Pool.userCpuPercent": {
+    label: "CPU per user (%)", max: "100", zero: "no limit", option: "user-cpu-percent",
+    comment: "Percentage of a host's processors that one user may use. Users of a busy host get equal shares in any case.",
+  },
+  "Pool.userTaskLimit": {
+    label: "Tasks per user", default: "8192", min: "500", max: "1000000", option: "user-task-limit",
+    comment: "Maximum number of processes and threads of one user on a host.",
   },
   "Pool.dedicated": {
     label: "Dedicated hosts", default: "off", option: "dedicated",

@@ -5,6 +5,7 @@ import { explained } from "./decision.js";
 import { bdi, card, element, heading, state, table } from "./dom.js";
 import { historyCard, readHistory } from "./history.js";
 import { hostHeading } from "./host-page.js";
+import { hostUsageCard, readHostUsage } from "./host-usage.js";
 import { failedLaunchesCard } from "./launches.js";
 import { lookUp } from "./look-up.js";
 import { pager } from "./paging.js";
@@ -30,16 +31,17 @@ export async function read(choice, site, before) {
   const found = await lookUp(choice);
   const about = found.host ? { host: found.host.name }
     : found.isUser ? { user: found.sought } : found.sessions[0] && { session: found.sessions[0].name };
-  const [asked, prospects, attempts, similar, failedHosts] = await Promise.all([
+  const [asked, prospects, attempts, similar, failedHosts, usage] = await Promise.all([
     about && ask("ActionService/ListActions", { ...about, pageSize: 1000 }),
     found.isUser && readProspects(found, choice.trial, before?.prospects),
     found.isUser && readSignIns(found.sought),
     found.isUser && found.sessions.length === 0 && readSimilar(found.sought),
-    found.isUser ? readFailedHosts(found) : []
+    found.isUser ? readFailedHosts(found) : [],
+    found.host && readHostUsage(found.host)
   ]);
   const actions = asked?.actions.slice(-LATEST_ACTIONS).reverse() ?? [];
   const history = found.host && await readHistory(found.host.name, before?.history);
-  return { ...found, history, prospects, attempts, similar, failedHosts, actions };
+  return { ...found, history, prospects, attempts, similar, failedHosts, usage, actions };
 }
 
 export function show(found, { pools }, choice) {
@@ -53,6 +55,7 @@ export function show(found, { pools }, choice) {
       (sessions.length > 0 || choice.page) && card("Sessions",
         host && pager("session", { shown: sessions.length, next: found.next, total: host.sessionCount }, choice),
         sessionTable(sessions, host ? "Host" : found.isUser && "User")),
+      found.usage && hostUsageCard(found.usage, host.name),
       found.attempts && [signInCard(found.attempts, found.sought), shadowCard(found.attempts)],
       found.attempts && factorCard(found.attempts.factors, found.sought),
       failedLaunchesCard([...sessions, ...found.failed ?? [], ...decision ? [decision] : []], !found.isUser),
