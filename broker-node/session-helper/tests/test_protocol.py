@@ -3,6 +3,7 @@
 import json
 import unittest
 
+from usher_session.messages import failure_text
 from usher_session.protocol import MAX_LINE_BYTES, Failure, Request, State, encode_state, parse_request
 
 
@@ -17,6 +18,15 @@ class ProtocolTest(unittest.TestCase):
                      b'{"type":"application","launch":"1","resource":"editor"}'):
             with self.subTest(line=line[:60]):
                 self.assertIsNone(parse_request(line))
+
+    def test_advises_another_attempt_only_if_the_application_may_be_there(self):
+        for cause, exit_code, advice in (("", 1, "Try again"), ("", 127, "not installed"), ("new", 1, "Try again"),
+                                         ("not-installed", 1, "not installed"), ("outdated-host", 127, "log off")):
+            with self.subTest(cause=cause, exit_code=exit_code):
+                request = parse_request(json.dumps(
+                    {"type": "application", "launch": "1-0", "resource": "a", "command": "a", "failureCause": cause}
+                ).encode())
+                self.assertIn(advice, failure_text("A", Failure(request, exit_code, "").cause(), "en"))
 
     def test_the_largest_state_is_within_the_limits(self):
         ids = ["x" * 128] * 200

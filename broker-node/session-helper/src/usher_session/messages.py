@@ -16,10 +16,21 @@ NOTHING_TO_OPEN_TIMEOUT = 15.0
 MAX_MESSAGES = 8
 
 # The texts are ASCII, so that xmessage can show them too.
-_FAILURE = {
-    "en": "{name} could not be started.\n\nTry again. If that does not help, contact your help desk.",
-    "de": "{name} konnte nicht gestartet werden.\n\n"
-          "Versuchen Sie es noch einmal. Wenn das nicht hilft, wenden Sie sich an Ihren Helpdesk.",
+_FAILURE = {"en": "{name} could not be started.", "de": "{name} konnte nicht gestartet werden."}
+_ADVICE = {
+    "": {
+        "en": "Try again. If that does not help, contact your help desk.",
+        "de": "Versuchen Sie es noch einmal. Wenn das nicht hilft, wenden Sie sich an Ihren Helpdesk.",
+    },
+    "not-installed": {
+        "en": "It is not installed on this computer. Contact your help desk.",
+        "de": "Das Programm ist auf diesem Computer nicht installiert. Wenden Sie sich an Ihren Helpdesk.",
+    },
+    "outdated-host": {
+        "en": "This computer does not have it yet. Save your work and log off to get it.",
+        "de": "Auf diesem Computer fehlt das Programm noch. Speichern Sie Ihre Arbeit, und melden Sie sich ab, "
+              "um es zu erhalten.",
+    },
 }
 _NOTHING_TO_OPEN = {
     "en": "There is no application to open, so this session will end.\n\nStart the application again from the portal.",
@@ -39,6 +50,10 @@ def language_of(variables: dict[str, str]) -> str:
     return "de" if preferred[:3] in ("de", "de_", "de.", "de:") else "en"
 
 
+def failure_text(name: str, cause: str, language: str) -> str:
+    return _FAILURE[language].format(name=name) + "\n\n" + _ADVICE.get(cause, _ADVICE[""])[language]
+
+
 class Messages:
     """At most one window for each resource. A window closes by itself after a timeout."""
 
@@ -46,8 +61,8 @@ class Messages:
         self._events = events
         self._open: dict[str, tuple[Process, float]] = {}
 
-    def show_failure(self, resource: str, name: str, environment: Environment) -> None:
-        text = _FAILURE[language_of(environment.variables)].format(name=name)
+    def show_failure(self, resource: str, name: str, cause: str, environment: Environment) -> None:
+        text = failure_text(name, cause, language_of(environment.variables))
         self.show(resource, text, environment, FAILURE_TIMEOUT)
 
     def show_nothing_to_open(self, environment: Environment) -> None:

@@ -30,6 +30,8 @@ class Request:
     desktop: bool = False
     # Whether the client tells the user of a failure, so that the helper does not.
     quiet: bool = False
+    # Why the application would fail, if the broker knows: not-installed or outdated-host.
+    failure_cause: str = ""
 
 
 @dataclass(frozen=True)
@@ -37,6 +39,10 @@ class Failure:
     request: Request
     exit_code: Optional[int]
     error: str
+
+    def cause(self) -> str:
+        """Empty if another attempt may work. A shell exits with 127 if it does not find the program."""
+        return self.request.failure_cause or ("not-installed" if self.exit_code == 127 else "")
 
 
 @dataclass(frozen=True)
@@ -68,7 +74,7 @@ def parse_request(line: bytes) -> Optional[Request]:
         return None
     resource = text.get("resource", "")
     return Request(kind, text["launch"], resource, text.get("name") or resource, text.get("command", ""),
-                   quiet=fields.get("quiet") is True)
+                   quiet=fields.get("quiet") is True, failure_cause=text.get("failureCause", ""))
 
 
 def encode_state(state: State) -> bytes:

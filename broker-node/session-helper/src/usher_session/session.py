@@ -167,8 +167,8 @@ class Session:
         except (OSError, ValueError) as error:
             exited(None, str(error))
 
-    def _show_failure(self, resource: str, name: str) -> None:
-        self._when_ready(lambda: self._messages.show_failure(resource, name, self._workspace.environment()))
+    def _show_failure(self, resource: str, name: str, cause: str = "") -> None:
+        self._when_ready(lambda: self._messages.show_failure(resource, name, cause, self._workspace.environment()))
 
     def _show_print_message(self, texts: dict[str, str]) -> None:
         environment = self._workspace.environment()
@@ -210,7 +210,7 @@ class Session:
             # Each failure is reported, even if the next one replaces it at once.
             self._report()
             if not failure.request.quiet:
-                self._show_failure(failure.request.resource, failure.request.name)
+                self._show_failure(failure.request.resource, failure.request.name, failure.cause())
 
     def _report(self) -> None:
         running = [*self._desktops, *self._applications.in_phase(Phase.RUNNING)]

@@ -1,4 +1,5 @@
 // An administrator gives a pool a new version of its template in the console, and checks it: TemplateStories.
+import assert from "node:assert/strict";
 import { openConsole, withPage } from "./installed-site.mjs";
 
 const [portal, pool, template, unknownMachine] = process.argv.slice(2);
@@ -15,6 +16,9 @@ await withPage(async (page) => {
   await dialog.getByText("One trial clone is created first").waitFor();
   await dialog.getByRole("button", { name: "Save" }).click();
   await row("Templates").getByText(`Trying version 2 (${template})`).waitFor();
+
+  await row("Templates").getByText("2 of at most 2").waitFor();
+  assert.doesNotMatch(await row("Templates").innerText(), /the pool is full/);
 
   await row("Templates").getByRole("button", { name: "Check" }).click();
   await dialog.getByText(`${template} has passed the check`).waitFor();

@@ -40,6 +40,11 @@ final class HelperProtocol {
         if (isQuiet) {
             request.put("quiet", true);
         }
+        switch (launch.getFailureCause()) {
+            case LAUNCH_FAILURE_CAUSE_NOT_INSTALLED -> request.put("failureCause", "not-installed");
+            case LAUNCH_FAILURE_CAUSE_OUTDATED_HOST -> request.put("failureCause", "outdated-host");
+            case LAUNCH_FAILURE_CAUSE_UNSPECIFIED, UNRECOGNIZED -> {}
+        }
         String resource = launch.getResource().substring(launch.getResource().indexOf('/') + 1);
         ObjectNode complete = switch (launch.getKind()) {
             case KIND_APPLICATION ->

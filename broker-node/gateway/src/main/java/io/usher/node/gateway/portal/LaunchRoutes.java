@@ -13,6 +13,7 @@ import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.CancelQueueEntryRequest;
 import io.usher.proto.v1.EndOwnSessionRequest;
+import io.usher.proto.v1.LaunchFailureCause;
 import io.usher.proto.v1.LogonServiceGrpc;
 import io.usher.proto.v1.QueueEntry;
 import io.usher.proto.v1.QueueServiceGrpc;
@@ -232,6 +233,15 @@ final class LaunchRoutes {
                 .put("state", LaunchState.of(launch, found).word())
                 .put("started", LaunchState.hasStarted(session))
                 .put("running", new JsonArray(running))
-                .put("failedFence", session.getLaunchFailure().getFence());
+                .put("failedFence", session.getLaunchFailure().getFence())
+                .put("failureCause", word(session.getLaunchFailure().getCause()));
+    }
+
+    private static String word(LaunchFailureCause cause) {
+        return switch (cause) {
+            case LAUNCH_FAILURE_CAUSE_NOT_INSTALLED -> "not_installed";
+            case LAUNCH_FAILURE_CAUSE_OUTDATED_HOST -> "outdated_host";
+            case LAUNCH_FAILURE_CAUSE_UNSPECIFIED, UNRECOGNIZED -> "";
+        };
     }
 }

@@ -112,12 +112,13 @@ class LaunchRoutesTest {
     }
 
     @Test
-    void thePageLearnsWhatRunsAndWhichLaunchFailedButNotWhy() throws Exception {
+    void thePageLearnsWhatRunsAndWhichLaunchFailedButNotItsOutput() throws Exception {
         JsonObject seat = call("launch", JsonObject.of("resource", "office"));
         setSession("""
                 state: STATE_ACTIVE fence: '7' ticket_redeemed: true host_key: 'xrdp-10'
                 running_resources: 'resources/editor'
-                launch_failure { fence: '7' exit_code: 127 error: 'sh: /opt/ledger: not found' }
+                launch_failure { fence: '7' exit_code: 127 error: 'sh: /opt/ledger: not found'
+                    cause: LAUNCH_FAILURE_CAUSE_OUTDATED_HOST }
                 """);
 
         assertThat(call("launch-state", seat))
@@ -125,7 +126,8 @@ class LaunchRoutesTest {
                         .put("state", "connected")
                         .put("started", true)
                         .put("running", JsonArray.of("editor"))
-                        .put("failedFence", seat.getString("fence")));
+                        .put("failedFence", seat.getString("fence"))
+                        .put("failureCause", "outdated_host"));
     }
 
     @AfterEach

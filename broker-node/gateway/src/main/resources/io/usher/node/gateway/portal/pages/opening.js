@@ -14,7 +14,10 @@ import { problem, text } from "./texts.js";
 /** @typedef {{ name: string, kind: string }} Description */
 /** @typedef {{ launch: string }} Seat */
 /** @typedef {{ resource: string, session?: string, reconnect?: boolean, fence?: string }} Target */
-/** @typedef {{ state: string, started?: boolean, running?: string[], failedFence?: string }} Report */
+/**
+ * @typedef {{ state: string, started?: boolean, running?: string[], failedFence?: string,
+ *   failureCause?: string }} Report
+ */
 
 // Intervals between reports on the session. They are short until the resource runs, which takes a minute at most.
 const LOGON_INTERVAL = 500;
@@ -47,6 +50,8 @@ export class Opening {
    */
   #running = [];
   #hasFailed = false;
+  /** Of the latest launch. It outlasts the session that the page gives up for it. */
+  #failureCause = "";
   #isNewSession = false;
   /** Whether the resource was started, and has no window yet. */
   #isLaunching = false;
@@ -103,6 +108,7 @@ export class Opening {
     if (!this.#target.reconnect) {
       this.#target.fence = fence;
       this.#isLaunching = true;
+      this.#failureCause = "";
     }
   }
 
@@ -255,7 +261,8 @@ export class Opening {
     }
     // If anything else ran, the failure was shown when it happened, and is not why the session has ended.
     if (reason === LAUNCH_FAILED || GONE.includes(reason) && this.#hasFailed && this.#running.length === 0) {
-      return [this.#failure(), text("launchFailedAdvice"), text("tryAgain")];
+      const action = this.#failureCause ? "startAgain" : "tryAgain";
+      return [this.#failure(), this.#advice("launchOutdatedEnded"), text(action)];
     }
     if (reason === "ended") {
       const hadDesktop = this.#shown().some((id) => descriptions.get(id)?.kind !== "application");
@@ -267,7 +274,7 @@ export class Opening {
   }
 
   /** @param {Report} report */
-  #update({ state, started, running = [], failedFence }) {
+  #update({ state, started, running = [], failedFence, failureCause = "" }) {
     // The host has admitted the ticket and has a session: from now on, connecting again must start nothing.
     if (started && state !== "pending") {
       this.#target = { ...this.#target, session: this.#assignedSession, reconnect: true };
@@ -279,9 +286,10 @@ export class Opening {
     }
     if (failedFence && failedFence === this.#target.fence && !this.#hasFailed) {
       this.#hasFailed = true;
+      this.#failureCause = failureCause;
       // A session in which nothing has run ends now, and the page reports the failure as the reason for that.
       required("failure").hidden = this.#isNewSession && this.#running.length === 0;
-      showMessage(required("failure-text"), `${this.#failure()} ${text("launchFailedAdvice")}`);
+      showMessage(required("failure-text"), `${this.#failure()} ${this.#advice("launchOutdated")}`);
       this.#showTitle();
     }
     this.#isLaunching &&= !this.#hasFailed && !running.includes(this.resource);
@@ -295,6 +303,14 @@ export class Opening {
 
   #failure() {
     return text("launchFailed", { name: descriptions.get(this.resource)?.name });
+  }
+
+  /** @param {string} ifOutdated a user whose session has ended need not log off */
+  #advice(ifOutdated) {
+    if (this.#failureCause === "outdated_host") {
+      return text(ifOutdated);
+    }
+    return text(this.#failureCause === "not_installed" ? "launchNotInstalled" : "launchFailedAdvice");
   }
 
   #shown() {
