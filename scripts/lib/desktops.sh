@@ -9,10 +9,12 @@ DESKTOP_TOOLS=(xrdp xfreerdp Xvfb openbox xterm xsetroot xmessage xclip xdotool 
 DESKTOP_TOOLS+=(ip ss ps unshare nsenter)
 # For published applications: what a host needs to show them, and some to publish.
 DESKTOP_TOOLS+=(tint2 wmctrl xprop gxmessage python3 fonts-dejavu-core mousepad galculator)
-# What only the tests need: two more servers, and for lab machines that boot and install the package, its dependencies.
-DESKTOP_TEST_TOOLS=(Xvnc freerdp-shadow-cli systemd dbus-daemon dpkg-deb adduser curl findmnt setpriv)
-# For files in a tab, and the second browser.
-DESKTOP_TEST_TOOLS+=(fusermount3 firefox)
+# For printing, copied files and screen sharing.
+DESKTOP_TOOLS+=(cupsd lpadmin fusermount3 freerdp-shadow-cli)
+# What only the tests need: another server, and for lab machines that boot and install the package, its dependencies.
+DESKTOP_TEST_TOOLS=(Xvnc systemd dbus-daemon dpkg-deb adduser curl findmnt setpriv)
+# The second browser.
+DESKTOP_TEST_TOOLS+=(firefox)
 # The machines that power drivers switch on and off, and the way to them.
 DESKTOP_TEST_TOOLS+=(systemd-nspawn libvirtd libvirt-daemon-driver-qemu virsh qemu-system-x86_64 qemu-img sshd)
 # A load balancer, and a browser that trusts the site.

@@ -51,6 +51,8 @@ package_of() {
     ansible-playbook) echo ansible-core ;;
     rpmbuild) echo rpm ;;
     fusermount3) echo fuse3 ;;
+    cupsd) echo cups-daemon ;;
+    lpadmin) echo cups-client ;;
     firefox) newest_choice firefox-esr firefox ;;
     certutil) echo libnss3-tools ;;
     zbarimg) echo zbar-tools ;;
@@ -189,7 +191,7 @@ install_tools() {
 # start their own. A server that was there before goes on. Uses as_root of its caller.
 install_packages() {
   local policy=/usr/sbin/policy-rc.d status=0 service new_services=()
-  for service in xrdp xrdp-sesman prometheus postgresql nginx squid slapd smbd nmbd samba-ad-dc winbind ssh; do
+  for service in xrdp xrdp-sesman prometheus postgresql nginx squid slapd smbd nmbd samba-ad-dc winbind ssh cups; do
     [[ -e "/lib/systemd/system/$service.service" ]] || new_services+=("$service")
   done
   # In a subshell, so that the policy goes away however the installation ends.

@@ -78,6 +78,14 @@ public final class DesktopHost implements AutoCloseable {
         return machine;
     }
 
+    /** Gives it a printer and a menu, and runs {@code usher host setup} with its agent's configuration. */
+    void setUp(Path sourceTree) {
+        machine.run(
+                sourceTree.resolve("scripts/lib/demo-host.sh").toString(),
+                files.directory().toString(),
+                System.getProperty("java.home"));
+    }
+
     /** Starts a program on the host. It ends with the host at the latest. */
     public OsProcess start(String program, List<String> command) {
         return machine.startProgram(program, command, log(program + ".out"));

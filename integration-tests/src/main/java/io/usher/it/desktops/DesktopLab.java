@@ -73,12 +73,19 @@ public final class DesktopLab implements AutoCloseable {
 
     /** The same with other settings of xrdp. */
     DesktopHost addHost(String name, Consumer<HostFiles> setUp) {
+        return addPlainHost(name, files -> {
+            files.takeOneTimePasswords(sourceTree);
+            files.useSessionHelper();
+            setUp.accept(files);
+        });
+    }
+
+    /** Adds a host for {@link DesktopHost#setUp}, whose xrdp knows nothing of Usher yet. */
+    DesktopHost addPlainHost(String name, Consumer<HostFiles> setUp) {
         int number = hosts.size() + 1;
         Path home = directory.resolve(name);
         HostFiles files =
                 HostFiles.create(home, users, DesktopHost.SESSION_PORT, COLOURS.get((number - 1) % COLOURS.size()));
-        files.takeOneTimePasswords(sourceTree);
-        files.useSessionHelper();
         setUp.accept(files);
         LabMachine machine = LabMachine.start(sourceTree, "host", name, home, files.log("machine.out"));
         DesktopHost host = new DesktopHost(name, NETWORK + (10 + number), files, machine);
@@ -86,6 +93,10 @@ public final class DesktopLab implements AutoCloseable {
         plugIn(machine, "host" + number, host.address());
         Waiting.until("xrdp of " + name + " listens", START_LIMIT, () -> host.isListening(DesktopHost.SESSION_PORT));
         return host;
+    }
+
+    Path sourceTree() {
+        return sourceTree;
     }
 
     /** Adds a machine that boots systemd. */

@@ -128,9 +128,10 @@ public final class DesktopStory {
         site.publish();
         tell.accept("three brokers run, and a desktop is published");
         for (String name : List.of("h1", "h2")) {
-            DesktopHost host = lab.addHost(name);
+            DesktopHost host = lab.addPlainHost(name, files -> {});
             hosts.add(host);
             agents.add(site.startAgent(host));
+            host.setUp(lab.sourceTree());
         }
         hosts.forEach(site::awaitHost);
         tell.accept("two session hosts with xrdp and an agent each are up");

@@ -46,6 +46,8 @@ final class HostFiles {
             }
             LabCommand.run(
                     List.of("cp", "--archive", "/etc/xrdp", files.etc("xrdp").toString()));
+            LabCommand.run(List.of(
+                    "cp", "--archive", "--dereference", "/etc/pam.d", files.etc("pam.d").toString()));
             files.configure(sessionPort, colour);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the files of a host into " + directory, e);
@@ -53,10 +55,8 @@ final class HostFiles {
         return files;
     }
 
-    /** Gives the host its own PAM files, in which xrdp takes one-time passwords, as after {@code usher host join}. */
+    /** Has xrdp take one-time passwords, as after {@code usher host join}. */
     void takeOneTimePasswords(Path sourceTree) {
-        LabCommand.run(List.of(
-                "cp", "--archive", "--dereference", "/etc/pam.d", etc("pam.d").toString()));
         Path rules = etc("pam.d").resolve(PamRule.SERVICE);
         Path program = sourceTree.resolve("broker-node/src/main/dist/lib").resolve(PamRule.PROGRAM);
         try {
