@@ -16,19 +16,25 @@ from usher_session.printouts import SAVED, TAB_TIMEOUT, Printouts
 from usher_session.tab_channel import CONTROL, COPY, FROM_HOST, KEY_TIMEOUT, PASTE, TO_HOST, TabChannel
 from usher_session.user_files import ABANDONED_AFTER, PRINTOUTS, UPLOADS
 
+OLD_REQUEST = struct.pack("<III5sI", 21, 0, 5, b"usher", 0)
+
 
 class TabTest(HelperTest):
-    def connect(self):
+    def connect(self, is_old=True):
         sockets = self.home / ".xrdp"
         sockets.mkdir()
         self.env["XRDP_SOCKET_PATH"] = str(sockets)
         with socket.create_server(str(sockets / f"xrdpapi_{self.display}"), family=socket.AF_UNIX) as chansrv:
             chansrv.settimeout(TIMEOUT)
             self.start()
+            with chansrv.accept()[0] as trial, trial.makefile("rb") as request:
+                self.assertEqual(OLD_REQUEST, request.read())
+                trial.sendall(bytes(4 if is_old else 0))
             self.channel = self.enter(chansrv.accept()[0])
         self.channel.settimeout(TIMEOUT)
         self.replies = self.enter(self.channel.makefile("rb"))
-        self.assertIn(b"usher", self.replies.read(21))
+        expected = OLD_REQUEST if is_old else struct.pack("=III372s", 1, 0, 0, b"usher")
+        self.assertEqual(expected, self.replies.read(len(expected)))
         self.channel.sendall(bytes(4))
         return self.reply()
 
@@ -160,6 +166,10 @@ class TabTest(HelperTest):
         self.channel.sendall(self.encode(CONTROL, type="acknowledge") + self.encode(FROM_HOST, **read))
         self.assertEqual({}, self.reply())
         self.assertRaises(ConnectionResetError, self.replies.read, 1)
+
+    def test_a_newer_xrdp_gets_its_own_request_for_the_channel(self):
+        self.connect(is_old=False)
+        self.assertEqual({}, self.ask(CONTROL, type="acknowledge"))
 
     def test_the_socket_of_another_user_gets_nothing(self):
         server = self.enter(socket.create_server(str(self.home / "api"), family=socket.AF_UNIX))

@@ -10,8 +10,6 @@ been read, and no allowed message can start with it.
 
 A token allows only one request at a time, which is too slow for files. So a transfer begins with a token, and gets a
 key. Any number of requests can have that key in place of the token, but only for the same file and direction.
-
-libxrdpapi speaks the same protocol to chansrv, but hides its socket, and leaks it whenever a client lacks the channel.
 """
 
 import json
@@ -25,18 +23,16 @@ from pathlib import Path
 from typing import Any, Callable, NamedTuple
 
 from .changes import Changes, modified
+from .chansrv import Chansrv, receive
 
 # Format List, its Response, Format Data Request, File Contents Request and its Response of MS-RDPECLIP.
 PASTE, CONTROL, COPY, FROM_HOST, TO_HOST = 2, 3, 4, 8, 9
 MAX_REQUEST_BYTES = 1024 * 1024
-SOCKET_TIMEOUT = 10.0
 # Keys expire when they are not used, since the next connection may have a stricter policy.
 KEY_TIMEOUT = 120.0
 MAX_KEYS = 16
 
-_NAME = b"usher"
 _HEADER = struct.Struct("<H16sI")
-_PEER = struct.Struct("iII")
 
 Fields = dict[str, Any]
 Handler = Callable[[int, Fields, bytes], tuple[Fields, bytes]]
@@ -51,6 +47,7 @@ class Grant(NamedTuple):
 class TabChannel:
     def __init__(self, path: Path, handler: Handler) -> None:
         self._path = path
+        self._chansrv = Chansrv(path)
         self._handler = handler
         self._token = _new_token()
         self._changes = Changes()
@@ -64,12 +61,17 @@ class TabChannel:
         if not self._changes.is_recent((status, modified(self._path.parent))):
             return
         # Never on an old connection: its number may be another channel of the present client.
-        connection = socket.socket(socket.AF_UNIX)
+        connection = None
         try:
-            self._open(connection)
+            if (connection := self._chansrv.open()) is None:  # The client is not a tab.
+                return
             self._send(connection, {"status": status}, b"")
-        except (OSError, EOFError):  # The client is not a tab, or chansrv is not running yet.
-            connection.close()
+        except (OSError, EOFError) as error:
+            # Otherwise chansrv is not running yet, or the client has just left.
+            if isinstance(error, socket.timeout):
+                logging.warning("xrdp-chansrv does not answer, so a tab gets no files or printouts")
+            if connection is not None:
+                connection.close()
             return
         self._keep([*self._connections[:1], connection])
 
@@ -103,25 +105,12 @@ class TabChannel:
             connection.close()
         self._connections = connections
 
-    def _open(self, connection: socket.socket) -> None:
-        connection.settimeout(SOCKET_TIMEOUT)
-        connection.connect(str(self._path))
-        # With xrdp 0.9 all users share the folder, so another user could have created the socket.
-        _, user, _ = _PEER.unpack(connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, _PEER.size))
-        if user != os.getuid():
-            logging.warning("%s belongs to another user", self._path)
-            raise PermissionError("not the session's chansrv")
-        # Size, version, the name with its length, and no flags, which means a static channel.
-        connection.sendall(struct.pack("<III", 16 + len(_NAME), 0, len(_NAME)) + _NAME + bytes(4))
-        if _receive(connection, 4) != bytes(4):
-            raise ConnectionRefusedError("the client does not have the channel")
-
     def _answer(self, connection: socket.socket) -> None:
-        kind, token, length = _HEADER.unpack(_receive(connection, _HEADER.size))
+        kind, token, length = _HEADER.unpack(receive(connection, _HEADER.size))
         fields = {} if token == self._token.encode() else self._use_key(kind, token)
         if length > MAX_REQUEST_BYTES:
             raise ValueError("a request is too long")
-        line, _, data = _receive(connection, length).partition(b"\n")
+        line, _, data = receive(connection, length).partition(b"\n")
         self._token = _new_token()
         request = json.loads(line)
         if not isinstance(request, dict):
@@ -142,12 +131,3 @@ class TabChannel:
 
 def _new_token() -> str:
     return os.urandom(8).hex()
-
-
-def _receive(connection: socket.socket, length: int) -> bytes:
-    data = b""
-    while len(data) < length:
-        if not (part := connection.recv(length - len(data))):
-            raise EOFError
-        data += part
-    return data

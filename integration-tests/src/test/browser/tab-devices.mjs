@@ -84,7 +84,7 @@ async function touchScreen(page) {
   await becomeDevice(page, "Linux aarch64");
   await inSession(user, "stdbuf -oL xev -event button -name Touched >>events 2>&1 &");
   await inSession(user, `wmctrl -i -r ${await awaitWindow(user, "Touched")} -b add,fullscreen`);
-  await until("xdotool getwindowfocus getwindowgeometry | grep -q 1024x728");
+  await until("xdotool getwindowfocus getwindowgeometry | grep -q 1024x704");
   // The toolbar is 40 pixels high.
   await page.touchscreen.tap(100, 140);
   assert.equal(await buttons(1), "+1@100,100 -1@100,100");
@@ -122,4 +122,4 @@ await withPage(async (page) => {
     await story(page);
   }
   assert.deepEqual(page.faults, []);
-}, { hasTouch: true, viewport: { width: 1024, height: 768 } });
+}, { hasTouch: true, viewport: { width: 1024, height: 744 } });

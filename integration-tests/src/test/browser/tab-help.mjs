@@ -1,7 +1,7 @@
 // The help desk sees a desktop of an unusual size, survives a crash of its viewer and a resize, and types: TabStories.
 import assert from "node:assert/strict";
 import { newPage } from "./browser.mjs";
-import { inSession, open, signIn, usher, withPage } from "./installed-site.mjs";
+import { inSession, onHost, open, signIn, usher, withPage } from "./installed-site.mjs";
 import { awaitMatch, awaitWindow, crashAndAwaitRestart, watchCrashes } from "./tab-picture.mjs";
 
 const [portal, user, password] = process.argv.slice(2);
@@ -14,6 +14,10 @@ const KEYS = {
   ShiftLeft: "Shift_L", KeyA: "a",
   Escape: "Escape"
 };
+
+const [, version] = (await onHost("xrdp --version")).match(/^xrdp 0\.(\S+)/);
+const hasWholeTiles = version.localeCompare("10.7", "en", { numeric: true }) >= 0;
+const [FIRST_SIZE, SECOND_SIZE] = hasWholeTiles ? ["960x576", "1024x512"] : ["1004x601", "1060x560"];
 
 // Clicks into a window, at a distance from its lower right corner. The helper's picture is scaled.
 async function click(page, title, [left, up]) {
@@ -31,7 +35,7 @@ async function allow(page, helper, status) {
   assert.match(await inSession(user, `pgrep -a -u ${user} gxmessage`), / admin von Ihrem Helpdesk/);
   await click(page, "Fernhilfe zulassen", [45, 22]);
   await awaitWindow(user, "Ihr Bildschirm ist freigegeben");
-  assert.equal((await awaitMatch(helper, user)).size, "1004x601");
+  assert.equal((await awaitMatch(helper, user)).size, FIRST_SIZE);
 }
 
 await withPage(async (page, browser) => {
@@ -57,8 +61,8 @@ await withPage(async (page, browser) => {
   await allow(page, helper, /The viewer crashed and was restarted/);
 
   await page.setViewportSize({ width: 1060, height: 600 });
-  await helper.locator("canvas[width='1060']").waitFor();
-  assert.equal((await awaitMatch(helper, user)).size, "1060x560");
+  await helper.locator(`canvas[width='${parseInt(SECOND_SIZE)}']`).waitFor();
+  assert.equal((await awaitMatch(helper, user)).size, SECOND_SIZE);
 
   await click(helper, "Event Tester", [50, 50]);
   for (const key of Object.keys(KEYS)) {

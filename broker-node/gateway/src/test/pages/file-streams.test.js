@@ -39,6 +39,7 @@ class Host {
     const answerAll = () => {
       let stream = join(open.splice(0).filter(() => left-- > 0).map((message) => {
         assert.ok([KEY, tokenText()].includes(message.toString("latin1", 2, 18)), "in turn");
+        assert.ok(message.length > 1_600, "longer than a chunk");
         token++;
         const newline = message.indexOf("\n", 22);
         return encode(...this.#answer(JSON.parse(message.subarray(22, newline)), message.subarray(newline + 1)));

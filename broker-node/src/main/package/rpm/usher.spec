@@ -65,6 +65,10 @@ if command -v java >/dev/null; then
   nice -n 19 /usr/lib/usher/lib/archive-classes
 fi
 
+# An upgrade of xrdp may need new keys in its files.
+%triggerin -- xrdp
+/usr/lib/usher/lib/session-helper-hook installed
+
 %preun
 if [ "$1" -eq 0 ]; then
   /usr/lib/usher/lib/session-helper-hook removing || exit 1

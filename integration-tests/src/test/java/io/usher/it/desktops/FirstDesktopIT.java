@@ -22,5 +22,6 @@ import org.junit.platform.suite.api.Suite;
     SoundStories.class,
     TabStories.class,
     VirtualIpStories.class,
+    XrdpStories.class,
 })
 class FirstDesktopIT {}

@@ -134,7 +134,7 @@ final class AgentFixture implements AutoCloseable {
 
     /** Starts other brokers, and another agent that reports health. */
     void startAnewWith(HealthCheck check) {
-        HostChecks checks = new HostChecks(new HealthMonitor(List.of(check), this::now), List::of);
+        HostChecks checks = new HostChecks(new HealthMonitor(List.of(check), this::now), Map.of());
         questions = new AgentQuestions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(checks));
         startAnew(false, unchanged -> {});
     }

@@ -73,6 +73,11 @@ public record XrdpSettings(List<String> lines) {
         return get(section, key).filter(TRUE.asMatchPredicate()).isPresent();
     }
 
+    /** Returns whether a key is set, and to anything that xrdp does not read as true. */
+    public boolean isFalse(String section, String key) {
+        return get(section, key).isPresent() && !isTrue(section, key);
+    }
+
     /** Returns the names of the sections, in order. */
     public List<String> sections() {
         return lines.stream().flatMap(line -> sectionOf(line).stream()).toList();

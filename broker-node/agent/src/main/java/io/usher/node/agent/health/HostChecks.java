@@ -1,5 +1,6 @@
 package io.usher.node.agent.health;
 
+import java.util.Map;
 import io.usher.node.agent.config.AgentConfig;
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.logon.XrdpExtras;
@@ -21,9 +22,9 @@ import java.util.function.Supplier;
 /**
  * The checks of one host, and the report for {@code usher host check}.
  *
- * @param features further steps of the report; may block
+ * @param features further parts of the report, by name; each may block
  */
-public record HostChecks(HealthMonitor monitor, Supplier<List<Step>> features) {
+public record HostChecks(HealthMonitor monitor, Map<String, Supplier<List<Step>>> features) {
 
     /** Shorter than the broker's timeout. */
     private static final long REPORT_MILLIS = 4_000;
@@ -53,8 +54,8 @@ public record HostChecks(HealthMonitor monitor, Supplier<List<Step>> features) {
         return new HostChecks(
                 monitor,
                 isXrdp
-                        ? new XrdpFeatures(new XrdpExtras(Path.of("/")), HelperSetup.ofThisMachine(), sessions)::steps
-                        : List::of);
+                        ? new XrdpFeatures(new XrdpExtras(Path.of("/")), HelperSetup.ofThisMachine(), sessions).parts()
+                        : Map.of());
     }
 
     /** Runs everything now. Does not block. */
@@ -63,7 +64,8 @@ public record HostChecks(HealthMonitor monitor, Supplier<List<Step>> features) {
         monitor.runAll()
                 .forEach((name, run) -> parts.add(inTime(name, run.thenApply(result -> List.of(step(name, result))))));
         parts.add(CompletableFuture.completedFuture(List.of(ok("agent version", BuildVersion.text()))));
-        parts.add(inTime("features", CompletableFuture.supplyAsync(features, HealthMonitor.THREADS)));
+        features.forEach(
+                (name, part) -> parts.add(inTime(name, CompletableFuture.supplyAsync(part, HealthMonitor.THREADS))));
         return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> HostCheckResult.newBuilder()
                         .addAllSteps(parts.stream()

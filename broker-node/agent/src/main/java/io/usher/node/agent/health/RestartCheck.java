@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds out whether xrdp's daemons run code that an update has replaced. They still work, so it always passes. */
+/** Finds out whether xrdp's daemons run code that an update has replaced. Mostly they still work, so it passes. */
 final class RestartCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RestartCheck.class);
 
@@ -27,15 +27,20 @@ final class RestartCheck {
                 "updates",
                 interval,
                 CheckResult.passed("not checked in time"),
-                () -> daemons.get().stream()
-                        .sorted()
-                        .flatMap(pid -> replacedFile(pid).stream())
-                        .findFirst()
-                        .map(file -> CheckResult.passed("xrdp still runs the old " + file)
-                                .with(HealthReport.newBuilder()
-                                        .setRestartNeeded(true)
-                                        .build()))
-                        .orElse(CheckResult.passed("xrdp runs no replaced files")));
+                () -> probe(daemons.get()));
+    }
+
+    private static CheckResult probe(Set<Long> daemons) {
+        Optional<String> replaced = daemons.stream()
+                .sorted()
+                .flatMap(pid -> replacedFile(pid).stream())
+                .findFirst();
+        if (replaced.isEmpty()) {
+            return CheckResult.passed("xrdp runs no replaced files");
+        }
+        XrdpRestart.ifUpgradedAndIdle(daemons);
+        return CheckResult.passed("xrdp still runs the old " + replaced.get())
+                .with(HealthReport.newBuilder().setRestartNeeded(true).build());
     }
 
     private static Optional<String> replacedFile(long pid) {

@@ -1,5 +1,11 @@
 package io.usher.node.agent.health;
 
+import io.usher.node.agent.session.XrdpConfiguration;
+import com.google.common.collect.ImmutableMap;
+import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.Map;
+import java.io.IOException;
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.logon.XrdpExtras;
 import io.usher.node.agent.print.Printer;
@@ -19,18 +25,37 @@ record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource session
 
     private static final BoundedCommand BRIEF = new BoundedCommand(Duration.ofSeconds(2), 64 << 10);
 
-    /** Blocks while it reads files and runs programs. */
-    List<Step> steps() {
+    /** Returns parts that can run side by side, by name. Each blocks while it reads files and runs programs. */
+    Map<String, Supplier<List<Step>>> parts() {
+        return ImmutableMap.of(
+                "features",
+                () -> withFiles(this::steps),
+                TabChannelCheck.NAME,
+                () -> withFiles(files -> List.of(TabChannelCheck.of(files))));
+    }
+
+    private List<Step> withFiles(Function<XrdpConfiguration, List<Step>> part) {
+        try {
+            return part.apply(XrdpConfiguration.read(extras.root()));
+        } catch (IOException e) {
+            return List.of(HostChecks.warning(
+                    XrdpSettingsCheck.NAME, "cannot read them: " + e.getMessage(), "check the files in /etc/xrdp"));
+        }
+    }
+
+    private List<Step> steps(XrdpConfiguration files) {
         List<Step> steps = new ArrayList<>(List.of(
                 version(),
                 feature("applications", helper.problem()),
-                sound(),
-                feature("files", unless(extras.hasFuse(), "install fuse3, and give a container /dev/fuse")),
+                files.allowsChannel("rdpsnd") ? sound() : feature("sound", Optional.of("allow rdpsnd in xrdp.ini")),
+                feature(
+                        "files",
+                        unless(extras.hasFuse(), "install fuse3, and give a container /dev/fuse")
+                                .or(() -> unless(files.allowsFuse(), "remove EnableFuseMount from sesman.ini"))),
                 PrintCheck.of(new Printer(Duration.ofSeconds(1))),
                 feature("idle timeout", unless(helper.has(XIdleTime.PROGRAM), "install " + XIdleTime.PROGRAM)),
                 feature("screen sharing", sharingProblem())));
-        XrdpHardening.problem(XrdpHardening.DIRECTORY)
-                .ifPresent(text -> steps.add(HostChecks.warning("xrdp settings", text, XrdpHardening.REMEDY)));
+        steps.addAll(XrdpSettingsCheck.steps(files, XrdpFeatures::isGroup));
         List<Integer> orphans =
                 sessions.xrdp().orphans().values().stream().sorted().toList();
         if (!orphans.isEmpty()) {
@@ -53,6 +78,15 @@ record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource session
                         "rtkit does not answer, so a new session has no sound for 30 seconds",
                         "run 'systemctl mask rtkit-daemon' on the host")
                 : feature("sound", Optional.empty());
+    }
+
+    private static boolean isGroup(String name) {
+        try {
+            return BRIEF.failureOf(List.of("getent", "group", "--", name)).isEmpty();
+        } catch (SessionSourceException e) {
+            // Only a group in a directory service is slow to list, or too long.
+            return true;
+        }
     }
 
     private static Step version() {

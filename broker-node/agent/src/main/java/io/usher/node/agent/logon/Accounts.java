@@ -29,6 +29,9 @@ public interface Accounts {
     /** Returns the names of an account's groups. */
     List<String> groups(Account account) throws IOException;
 
+    /** Returns the name that {@link #groups} has for a group, which may have others; empty if there is none. */
+    Optional<String> group(String name) throws IOException;
+
     /** Whether an account belongs to a person, and not to the system or a service. */
     boolean isPersonal(Account account) throws IOException;
 

@@ -290,7 +290,9 @@ public final class LogonAnswers {
         if (accounts.isEmpty()) {
             logon.setHostName(certificate.host());
         }
-        xrdp.ifPresent(extras -> extras.describe(logon.setLacksAccount(accounts.isPresent() && account.isEmpty())));
+        if (xrdp.isPresent()) {
+            xrdp.get().describe(logon.setLacksAccount(accounts.isPresent() && account.isEmpty()));
+        }
         if (account.isPresent()) {
             // The session host runs PAM's account check itself, but that ignores a locked password.
             if (accounts.orElseThrow().isLocked(account.get())) {
@@ -300,6 +302,7 @@ public final class LogonAnswers {
                 return locked();
             }
             logon.setLacksHome(desktopOwner.isEmpty() && lacksHome(account.get()));
+            logon.setLacksGroup(xrdp.isPresent() && !xrdp.get().admits(account.get(), accounts.get()));
             Optional<Boolean> isProven = isProven(question, account.get(), names);
             logon.setPasswordRefused(!isProven.orElse(true));
             boolean replacesPassword = isProven.orElse(false) && (desktopOwner.isPresent() || !reusesPassword);

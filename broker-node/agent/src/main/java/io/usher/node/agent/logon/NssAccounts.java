@@ -114,6 +114,12 @@ final class NssAccounts implements Accounts {
     }
 
     @Override
+    public Optional<String> group(String name) throws IOException {
+        Optional<Integer> id = lookUp("getgrnam_r", text(name), group -> group.getInt(2L * Native.POINTER_SIZE));
+        return id.isEmpty() ? Optional.empty() : lookUp("getgrgid_r", id.get(), NssAccounts::name);
+    }
+
+    @Override
     public boolean isPersonal(Account account) throws IOException {
         Matcher set = UID_MIN.matcher(Files.exists(LOGIN_DEFS) ? read(LOGIN_DEFS) : "");
         long min = set.find() ? Long.parseLong(set.group(1)) : DEFAULT_UID_MIN;

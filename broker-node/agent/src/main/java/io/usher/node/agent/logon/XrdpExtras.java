@@ -1,5 +1,10 @@
 package io.usher.node.agent.logon;
 
+import io.usher.node.agent.session.XrdpConfiguration;
+import java.util.Optional;
+import java.util.List;
+import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import io.usher.proto.v1.PrepareLogonResponse;
 import java.io.File;
 import java.nio.file.Files;
@@ -8,16 +13,40 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * What xrdp needs besides its package to take files and to play sound. Without it xrdp fails silently, so portals tell
- * the user.
+ * What this host's xrdp can do and whom it admits. It fails without a word, so portals ask first and tell the user.
  *
  * @param root of the machine
  */
 public record XrdpExtras(Path root) {
 
+    /** Distributions add security fixes to old versions, so only the module itself shows whether it has this check. */
+    private static final String TILE_CHECK = "server_paint_rect_shmfd: bad geometry";
+
     /** Looks each time, so that installing a package needs no restart. */
-    void describe(PrepareLogonResponse.Builder logon) {
-        logon.setLacksFuse(!hasFuse()).setLacksSound(!hasSound());
+    void describe(PrepareLogonResponse.Builder logon) throws IOException {
+        XrdpConfiguration settings = XrdpConfiguration.read(root);
+        logon.setLacksFuse(!hasFuse() || !settings.allowsFuse())
+                .setLacksSound(!hasSound() || !settings.allowsChannel("rdpsnd"))
+                .setNeedsWholeTiles(needsWholeTiles());
+    }
+
+    /** Whether xrdp's group check lets an account pass. To a client, its refusal looks like a wrong password. */
+    boolean admits(Accounts.Account account, Accounts accounts) throws IOException {
+        XrdpConfiguration settings = XrdpConfiguration.read(root);
+        Optional<String> named = settings.userGroup();
+        Optional<String> group = named.isEmpty() ? named : accounts.group(named.get());
+        return group.isEmpty()
+                ? !settings.requiresUserGroup()
+                : accounts.groups(account).contains(group.get());
+    }
+
+    private boolean needsWholeTiles() throws IOException {
+        for (Path module : modules("xrdp", "libxup.so")) {
+            if (Files.readString(module, StandardCharsets.ISO_8859_1).contains(TILE_CHECK)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public boolean hasFuse() {
@@ -57,12 +86,17 @@ public record XrdpExtras(Path root) {
 
     /** Older PulseAudio has its version in the name of its folder. */
     private boolean hasAnyModule(String... names) {
+        return !modules("(pulse|pipewire).*", names).isEmpty();
+    }
+
+    private List<Path> modules(String folderPattern, String... names) {
         return Stream.of("usr/lib", "usr/lib64", "usr/local/lib")
                 .map(root::resolve)
                 .flatMap(libraries -> Stream.concat(Stream.of(libraries), within(libraries, ".*-linux-gnu.*")))
-                .flatMap(libraries -> within(libraries, "(pulse|pipewire).*"))
+                .flatMap(libraries -> within(libraries, folderPattern))
                 .flatMap(server -> Stream.of(names).map(server::resolve))
-                .anyMatch(Files::exists);
+                .filter(Files::exists)
+                .toList();
     }
 
     private static Stream<Path> within(Path folder, String pattern) {

@@ -11,7 +11,7 @@ import io.usher.node.agent.XrdpHost;
 import io.usher.node.agent.catalog.ApplicationAnswers;
 import io.usher.node.agent.config.AgentConfig;
 import io.usher.node.agent.health.HostChecks;
-import io.usher.node.agent.health.XrdpHardening;
+import io.usher.node.agent.health.XrdpSettingsCheck;
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.load.KernelLoadSource;
 import io.usher.node.agent.load.LoadSource;
@@ -129,8 +129,7 @@ public final class AgentProcess implements AutoCloseable {
             }
             agent.start();
             if (config.source() instanceof AgentConfig.Source.Xrdp && listener.isPresent()) {
-                XrdpHardening.problem(XrdpHardening.DIRECTORY)
-                        .ifPresent(text -> LOG.warn("{}; {}", text, XrdpHardening.REMEDY));
+                XrdpSettingsCheck.logWarnings();
             }
             LOG.info("the agent of host={} has started", config.host().id());
             return new AgentProcess(threads, connections, load, agent, listener);

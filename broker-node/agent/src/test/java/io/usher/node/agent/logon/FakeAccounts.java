@@ -85,6 +85,11 @@ public final class FakeAccounts implements Accounts, Passwords {
     }
 
     @Override
+    public Optional<String> group(String name) {
+        return Optional.of(name).filter(known -> known.equals("staff") || uids.containsKey(known));
+    }
+
+    @Override
     public boolean isPersonal(Account account) {
         return account.uid() >= 1_000;
     }

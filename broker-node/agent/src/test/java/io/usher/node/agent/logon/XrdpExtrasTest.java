@@ -2,6 +2,7 @@ package io.usher.node.agent.logon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import io.usher.proto.v1.PrepareLogonResponse;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,6 +55,46 @@ class XrdpExtrasTest {
         assertThat(described().getLacksSound()).isTrue();
     }
 
+    @Test
+    void whatXrdpsFilesTurnOffIsMissing() throws IOException {
+        installAll(PIPE_WIRE + " usr/bin/fusermount3 dev/fuse");
+        write("etc/xrdp/xrdp.ini", "[Xorg]\nchannel.rdpsnd=false\n");
+        write("etc/xrdp/sesman.ini", "[Chansrv]\nEnableFuseMount=no\n");
+
+        assertThat(described().getLacksSound()).isTrue();
+        assertThat(described().getLacksFuse()).isTrue();
+    }
+
+    @Test
+    void onlyAModuleThatChecksTilesNeedsWholeOnes() throws IOException {
+        String module = "usr/lib/x86_64-linux-gnu/xrdp/libxup.so";
+        write(module, "\177ELF\0server_paint_rect_shmfd\0");
+        assertThat(described().getNeedsWholeTiles()).isFalse();
+
+        write(module, "\177ELF\0server_paint_rect_shmfd: bad geometry\0");
+        assertThat(described().getNeedsWholeTiles()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "staff,   true,  true",
+        "otto,    false, false",
+        "missing, false, true",
+        "missing, true,  false",
+        "'',      false, true"
+    })
+    void admitsWhomXrdpsGroupCheckAdmits(String group, boolean isAlwaysChecked, boolean isAdmitted) throws IOException {
+        write("etc/xrdp/sesman.ini", "[Security]\nTerminalServerUsers=%s\nAlwaysGroupCheck=%s\n".formatted(group, isAlwaysChecked));
+        FakeAccounts accounts = new FakeAccounts("vera", "otto");
+
+        assertThat(new XrdpExtras(root).admits(accounts.named("vera").orElseThrow(), accounts)).isEqualTo(isAdmitted);
+    }
+
+    private void write(String file, String text) throws IOException {
+        Files.createDirectories(root.resolve(file).getParent());
+        Files.writeString(root.resolve(file), text);
+    }
+
     private void installAll(String files) throws IOException {
         for (String file : files.split(" ", -1)) {
             install(file);
@@ -66,7 +107,7 @@ class XrdpExtrasTest {
                 .isTrue();
     }
 
-    private PrepareLogonResponse.Builder described() {
+    private PrepareLogonResponse.Builder described() throws IOException {
         PrepareLogonResponse.Builder logon = PrepareLogonResponse.newBuilder();
         new XrdpExtras(root).describe(logon);
         return logon;

@@ -1,5 +1,6 @@
 package io.usher.node.gateway.agentless;
 
+import java.util.Map;
 import com.google.common.cache.CacheBuilder;
 import io.usher.core.model.security.UserName;
 import io.usher.node.agent.Agent;
@@ -150,7 +151,7 @@ final class ProxiedHost implements AutoCloseable {
                 () -> silences.get() < UNHEALTHY_SILENCES ? CheckResult.passed("responds") : silent);
         return new HostChecks(
                 new HealthMonitor(List.of(check, identity.healthCheck()), clock),
-                () -> exporter.stream().map(HostExporter::status).toList());
+                Map.of("features", () -> exporter.stream().map(HostExporter::status).toList()));
     }
 
     /** Returns the name of the host in tickets. */

@@ -152,14 +152,7 @@ record DesktopRoute(
         }
 
         private Destination destination(Launch launch, PrepareLogonResponse host, String password) {
-            if (host.getLacksAccount()) {
-                throw new PortalException(
-                        409, "no_account", "the host of " + launch.session() + " has no account for its user");
-            }
-            if (host.getLacksHome()) {
-                throw new PortalException(
-                        409, "no_home", "the host of " + launch.session() + " has no home folder for its user");
-            }
+            requireUsableAccount(launch, host);
             String typed = host.getPasswordRefused() ? "" : visitor.secrets().password();
             int keyboard = exchange.context().queryParam("keyboard").stream()
                     .findFirst()
@@ -174,12 +167,28 @@ record DesktopRoute(
                     launch.endpoints().stream().map(Address::parse).toList(),
                     launch.ticket(),
                     HostVerifier.of(host, route.brokers()),
-                    new LogonData(host.getAccount(), password, launch.terms().commandLine(), keyboard).from(client()),
+                    new LogonData(host.getAccount(), password, launch.terms().commandLine(), keyboard)
+                            // Without an agent, nobody can tell which xrdp a host has.
+                            .withWholeTiles(host.getNeedsWholeTiles() || isAgentless())
+                            .from(client()),
                     launch.terms().blocked(),
                     // Only PAM knows one-time passwords.
                     host.getOneTimePassword().isEmpty()
                             ? Optional.of(WindowsPassword.logon(exchange, visitor, host.getHostName(), typed))
                             : Optional.empty());
+        }
+
+        private static void requireUsableAccount(Launch launch, PrepareLogonResponse host) {
+            String subject = "the host of " + launch.session();
+            if (host.getLacksAccount()) {
+                throw new PortalException(409, "no_account", subject + " has no account for its user");
+            }
+            if (host.getLacksHome()) {
+                throw new PortalException(409, "no_home", subject + " has no home folder for its user");
+            }
+            if (host.getLacksGroup()) {
+                throw new PortalException(409, "not_in_group", subject + " admits only xrdp's TerminalServerUsers");
+            }
         }
 
         private LogonData.Client client() {

@@ -32,6 +32,7 @@ public final class HostLeaveCommand extends LeaveCommand {
         List<SetupStep> steps = new ArrayList<>(List.of(stop()));
         steps.addAll(SesmanFiles.of(folders(), programs()).uninstall());
         steps.addAll(new XrdpFiles(folders(), programs()).restoreProxies());
+        steps.addAll(new XrdpFiles(folders(), programs()).restoreKeys());
         steps.addAll(new XrdpFiles(folders(), programs()).removeHelperChannel());
         steps.addAll(new PrintQueue(folders(), programs()).remove());
         steps.add(new XrdpFiles(folders(), programs()).moveBack());

@@ -80,9 +80,9 @@ public final class HostJoinCommand extends JoinCommand {
     /** The part of a join that needs no site. */
     public static List<SetupStep> xrdpSteps(MachineFolders folders, SystemPrograms programs) {
         XrdpFiles xrdp = new XrdpFiles(folders, programs);
+        List<SetupStep> steps = new ArrayList<>(xrdp.correctKeys());
         // Before xrdp restarts: a session manager that has only just started would end on the signal to reload.
-        List<SetupStep> steps =
-                new ArrayList<>(SesmanFiles.of(folders, programs).install());
+        steps.addAll(SesmanFiles.of(folders, programs).install());
         steps.add(xrdp.moveAway());
         steps.addAll(xrdp.disableProxies());
         steps.addAll(xrdp.allowHelperChannel());

@@ -19,13 +19,17 @@ import picocli.CommandLine.Option;
         description = {
             "Set up the session helper, which opens published applications, on a host that lacks it.",
             "Run it as root on a host that was configured by hand, or whose setup is incomplete. It also adds the PDF"
-                    + " printer and the PAM rule for one-time passwords, and keeps xrdp from admitting root and from"
-                    + " connecting to other machines. Open sessions stay; new ones get the helper."
+                    + " printer and the PAM rule for one-time passwords, corrects the keys of xrdp that Usher relies on,"
+                    + " and keeps xrdp from admitting root and from connecting to other machines. Open sessions stay;"
+                    + " new ones get the helper."
         },
         footer = {"  usher host setup --dry-run", "  usher host setup", "  usher host setup --undo"})
 public final class HostSetupCommand extends SetupCommand {
     @Option(names = "--undo", description = "Restore xrdp's settings, so that sessions start without the helper.")
     private boolean undo;
+
+    @Option(names = "--for-package", hidden = true, description = "After an upgrade: change only xrdp's files.")
+    private boolean isForPackage;
 
     @Override
     protected SetupPlan plan() {
@@ -34,7 +38,7 @@ public final class HostSetupCommand extends SetupCommand {
         PrintQueue printer = new PrintQueue(folders(), programs());
         if (undo) {
             return new SetupPlan(
-                    Stream.of(printer.remove(), xrdp.removeHelperChannel(), xrdp.restoreProxies(), sesman.uninstall())
+                    Stream.of(printer.remove(), xrdp.removeHelperChannel(), xrdp.restoreProxies(), xrdp.restoreKeys(), sesman.uninstall())
                             .flatMap(List::stream)
                             .toList());
         }
@@ -49,11 +53,14 @@ public final class HostSetupCommand extends SetupCommand {
             throw refused(
                     ExitCode.CONFLICT, sesman.file() + " does not exist", "install xrdp, and run the command again");
         }
-        List<SetupStep> steps = new ArrayList<>(sesman.install());
+        List<SetupStep> steps = new ArrayList<>(xrdp.correctKeys());
+        steps.addAll(isForPackage ? sesman.reinstall() : sesman.install());
         steps.addAll(xrdp.disableProxies());
         steps.addAll(xrdp.allowHelperChannel());
         steps.add(XrdpPamFile.of(folders()).addRule());
-        steps.add(printer.add());
+        if (!isForPackage) {
+            steps.add(printer.add());
+        }
         return new SetupPlan(steps);
     }
 
@@ -81,6 +88,9 @@ public final class HostSetupCommand extends SetupCommand {
     protected void finish(PrintWriter out) {
         if (undo) {
             out.println("New sessions start without the session helper.");
+            return;
+        }
+        if (isForPackage) {
             return;
         }
         out.println();

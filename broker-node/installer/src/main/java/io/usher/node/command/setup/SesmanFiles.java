@@ -2,6 +2,7 @@ package io.usher.node.command.setup;
 
 import static io.usher.node.files.XrdpSettings.GLOBALS;
 
+import io.usher.node.agent.health.XrdpKey;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.command.system.SystemPrograms;
@@ -27,6 +28,7 @@ public record SesmanFiles(MachineFolders folders, SystemPrograms programs, Path 
     private static final String ENABLE_USER_WM = "EnableUserWindowManager";
     private static final String ALTERNATE_SHELL = "AllowAlternateShell";
     private static final String ROOT_LOGIN = "AllowRootLogin";
+    private static final String SOCKET_GROUP = "SessionSockdirGroup";
     private static final String FALSE = "false";
     /** What sesman starts if its file names nothing. */
     private static final String DEFAULT_SCRIPT = "startwm.sh";
@@ -50,6 +52,11 @@ public record SesmanFiles(MachineFolders folders, SystemPrograms programs, Path 
     /** The steps that put the helper in place; none on a machine without a session manager. */
     List<SetupStep> install() {
         return Files.exists(file()) ? List.of(new WriteHelperFile(), new StartHelper(), new Reload()) : List.of();
+    }
+
+    /** The same after an upgrade, which may have put back the package's sesman.ini: the desktop stays as it is. */
+    List<SetupStep> reinstall() {
+        return List.of(new StartHelper(), new Reload());
     }
 
     /** The steps that undo it. The helper's file goes last: while it exists, there is something left to do. */
@@ -80,7 +87,7 @@ public record SesmanFiles(MachineFolders folders, SystemPrograms programs, Path 
 
     /** The file without Usher's changes, and with all others. */
     private XrdpSettings restored() {
-        XrdpSettings restored = settings()
+        XrdpSettings restored = XrdpKey.restore(settings(), XrdpKey.OF_SESMAN)
                 .restore(GLOBALS, DEFAULT_WM, SesmanFiles::isHelper)
                 .restore(GLOBALS, ENABLE_USER_WM, FALSE::equalsIgnoreCase)
                 .restore(SECURITY, ROOT_LOGIN, FALSE::equalsIgnoreCase)
@@ -229,11 +236,16 @@ public record SesmanFiles(MachineFolders folders, SystemPrograms programs, Path 
         }
 
         private XrdpSettings wanted() {
-            XrdpSettings wanted = restored()
+            XrdpSettings wanted = XrdpKey.correct(restored(), XrdpKey.OF_SESMAN)
                     .override(GLOBALS, DEFAULT_WM, SystemFiles.encode(helper.toString()))
                     .override(GLOBALS, ENABLE_USER_WM, FALSE);
             if (wanted.isTrue(SECURITY, ROOT_LOGIN)) {
                 wanted = wanted.override(SECURITY, ROOT_LOGIN, FALSE);
+            }
+            // Like the group in xrdp.ini, this is never undone.
+            Optional<String> group = new XrdpFiles(folders, programs).files().runtime("runtime_group");
+            if (group.isPresent() && !group.equals(wanted.get(SECURITY, SOCKET_GROUP))) {
+                wanted = wanted.with(SECURITY, SOCKET_GROUP, group);
             }
             return isComplete ? wanted.override(SECURITY, ALTERNATE_SHELL, FALSE) : wanted;
         }

@@ -1,8 +1,11 @@
 package io.usher.node.command.setup;
 
+import static io.usher.node.agent.session.XrdpConfiguration.CHANNELS;
+import static io.usher.node.agent.session.XrdpConfiguration.HELPER_CHANNEL;
 import static io.usher.node.files.XrdpSettings.GLOBALS;
 
-import io.usher.node.agent.health.XrdpHardening;
+import io.usher.node.agent.session.XrdpConfiguration;
+import io.usher.node.agent.health.XrdpKey;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.NewJoinToken;
@@ -19,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * xrdp's settings on this machine. Behind an agent it listens on loopback only, so that all clients come through the
@@ -29,9 +31,6 @@ public record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
     /** Where the agent expects xrdp unless it is told otherwise. */
     private static final Map<String, String> BEHIND_AGENT =
             Map.of("port", "tcp://127.0.0.1:3390", "security_layer", "tls");
-
-    private static final String CHANNELS = "Channels";
-    private static final String HELPER_CHANNEL = "usher";
 
     private static final String USER = "xrdp";
     /** On Debian its members may read the key of the machine's certificate, which xrdp uses. */
@@ -87,14 +86,19 @@ public record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
         if (!Files.exists(copy())) {
             write(copy(), moved);
         }
-        for (Map.Entry<String, String> wanted : new TreeMap<>(BEHIND_AGENT).entrySet()) {
-            moved = moved.with(GLOBALS, wanted.getKey(), Optional.of(wanted.getValue()));
-        }
-        write(settings(), moved);
+        write(settings(), behindAgent(moved));
         if (!mayReadKey()) {
             programs.run("usermod", "-aG", KEY_READERS, USER);
         }
         restart();
+    }
+
+    private static XrdpSettings behindAgent(XrdpSettings present) {
+        XrdpSettings moved = present;
+        for (Map.Entry<String, String> wanted : new TreeMap<>(BEHIND_AGENT).entrySet()) {
+            moved = moved.with(GLOBALS, wanted.getKey(), Optional.of(wanted.getValue()));
+        }
+        return moved;
     }
 
     /** Makes it reachable as it was before. Other settings that were changed since then stay. */
@@ -140,7 +144,7 @@ public record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
     List<SetupStep> disableProxies() {
         return edit("disable the session types that connect to any address", present -> {
             XrdpSettings closed = present;
-            for (String section : XrdpHardening.openProxies(present)) {
+            for (String section : files().openProxies()) {
                 closed = closed.disable(section);
             }
             return closed;
@@ -154,7 +158,7 @@ public record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
 
     /** The step that lets browser tabs reach the session helper, unless the administrator has decided otherwise. */
     List<SetupStep> allowHelperChannel() {
-        if (!Files.exists(settings()) || restrictsClipboard()) {
+        if (!Files.exists(settings()) || files().restrictsClipboard()) {
             return removeHelperChannel();
         }
         return edit(
@@ -171,18 +175,44 @@ public record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
                 present -> present.restore(CHANNELS, HELPER_CHANNEL, "true"::equals));
     }
 
-    /** The helper's channel would be a way around such a restriction. */
-    private boolean restrictsClipboard() {
-        XrdpSettings xrdp = read(settings());
-        Path file = settings().resolveSibling("sesman.ini");
-        XrdpSettings sesman = Files.exists(file) ? read(file) : XrdpSettings.parse("");
-        return !xrdp.isTrue(CHANNELS, "cliprdr")
-                || xrdp.sections().stream()
-                        .anyMatch(type ->
-                                xrdp.get(type, "channel.cliprdr").isPresent() && !xrdp.isTrue(type, "channel.cliprdr"))
-                || Stream.of("RestrictInboundClipboard", "RestrictOutboundClipboard")
-                        .flatMap(key -> sesman.get("Security", key).stream())
-                        .anyMatch(value -> !value.matches("(?i)(none|false|no|off|0)?"));
+    /** The step that sets the other keys that Usher relies on, if any is wrong. */
+    List<SetupStep> correctKeys() {
+        return edit("set the keys that Usher relies on", present -> {
+            XrdpSettings corrected = XrdpKey.correct(present, XrdpKey.OF_XRDP);
+            // An upgrade of xrdp may have replaced the file. The running xrdp still has the right port.
+            if (Files.exists(copy()) && !files().listensOnlyOnLoopback()) {
+                corrected = behindAgent(corrected);
+            }
+            return withRuntimeAccount(corrected);
+        });
+    }
+
+    /** The step that undoes it, if there is anything to undo. */
+    public List<SetupStep> restoreKeys() {
+        return edit("restore the keys that Usher relied on", present -> XrdpKey.restore(present, XrdpKey.OF_XRDP));
+    }
+
+    /**
+     * xrdp 0.10.7 does not start without these keys, and its own do not reach a file that Usher has edited. Older
+     * versions ignore them. They are never undone, since xrdp goes on needing them.
+     */
+    private XrdpSettings withRuntimeAccount(XrdpSettings present) {
+        Path accounts = folders.etc("passwd");
+        XrdpSettings changed = present;
+        if (Files.exists(accounts) && SystemFiles.read(accounts).lines().anyMatch(line -> line.startsWith(USER + ":"))) {
+            for (String key : List.of("runtime_group", "runtime_user")) {
+                changed = changed.with(GLOBALS, key, files().runtime(key).or(() -> Optional.of(USER)));
+            }
+        }
+        return changed;
+    }
+
+    XrdpConfiguration files() {
+        try {
+            return XrdpConfiguration.read(folders.root());
+        } catch (IOException e) {
+            throw WrittenConfiguration.failed(settings(), e);
+        }
     }
 
     private List<SetupStep> edit(String what, UnaryOperator<XrdpSettings> change) {

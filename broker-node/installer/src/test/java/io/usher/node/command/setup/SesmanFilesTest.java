@@ -93,6 +93,32 @@ class SesmanFilesTest {
         assertThat(machine.changes()).containsExactly("restart xrdp-sesman.service", RELOAD);
     }
 
+    @Test
+    void keepsOneDesktopForEachUserAndLetsXrdpReachIt() throws IOException {
+        String before = BEFORE + "[Sessions]\nPolicy=UBD\n";
+        machine.file("etc/xrdp/sesman.ini", before);
+        machine.file("etc/xrdp/xrdp.ini", "[Globals]\nruntime_group=xrdp\n");
+
+        run(files().install());
+        assertThat(ini()).content().contains("\nPolicy=Default\n", "\nSessionSockdirGroup=xrdp\n");
+
+        run(files().uninstall());
+        assertThat(ini()).hasContent(before.replace("[Security]\n", "[Security]\nSessionSockdirGroup=xrdp\n"));
+    }
+
+    @Test
+    void keepsTheAdministratorsDesktopWhenAnUpgradeHasReplacedTheFile() throws IOException {
+        run(files().install());
+        String installed = Files.readString(ini());
+        Files.writeString(conf(), "desktop=/usr/bin/startplasma-x11\nuser-desktop=\n");
+        machine.file("etc/xrdp/sesman.ini", BEFORE);
+
+        run(files().reinstall());
+
+        assertThat(ini()).hasContent(installed);
+        assertThat(conf()).hasContent("desktop=/usr/bin/startplasma-x11\nuser-desktop=\n");
+    }
+
     static Stream<String> spellings() {
         return Stream.of(
                 BEFORE,

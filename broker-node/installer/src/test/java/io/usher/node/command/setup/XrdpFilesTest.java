@@ -3,7 +3,6 @@ package io.usher.node.command.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.usher.node.agent.health.XrdpHardening;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.files.XrdpSettings;
 import java.io.IOException;
@@ -120,9 +119,6 @@ class XrdpFilesTest {
         String text = BEFORE
                 + "[vnc-any]\nip=ask\n#delay_ms=1\n\n[console]\nip=127.0.0.1\n[neutrinordp-any]\nip=ask\nport=ask3389";
         machine.file("etc/xrdp/xrdp.ini", text);
-        machine.file("etc/xrdp/sesman.ini", "[Security]\nAllowRootLogin=yes\n");
-        assertThat(XrdpHardening.problem(folder.resolve("etc/xrdp")))
-                .contains("xrdp lets clients log on as root and connect to other machines (vnc-any, neutrinordp-any)");
 
         files().disableProxies().forEach(SetupStep::run);
         XrdpSettings closed = XrdpSettings.parse(Files.readString(settings()));
@@ -132,6 +128,42 @@ class XrdpFilesTest {
 
         files().restoreProxies().forEach(SetupStep::run);
         assertThat(settings()).content().isEqualTo(text);
+    }
+
+    @Test
+    void setsTheKeysThatUsherReliesOnAndLeavesThoseThatXrdpNeeds() throws IOException {
+        machine.file("etc/passwd", "xrdp:x:105:110::/run/xrdp:/usr/sbin/nologin\n");
+        machine.file("etc/xrdp/xrdp.ini", "[Globals]\nfork=no\nruntime_group=remote\nport=3389\n");
+
+        files().correctKeys().forEach(SetupStep::run);
+        assertThat(globals())
+                .isEqualTo(Map.of(
+                        "fork", "true",
+                        "use_fastpath", "both",
+                        "runtime_user", "xrdp",
+                        "runtime_group", "remote",
+                        "port", "3389"));
+        assertThat(files().correctKeys()).isEmpty();
+
+        files().restoreKeys().forEach(SetupStep::run);
+        assertThat(settings()).hasContent("[Globals]\nruntime_user=xrdp\nfork=no\nruntime_group=remote\nport=3389\n");
+    }
+
+    @Test
+    void staysBehindTheAgentWithoutARestartWhenAnUpgradeHasReplacedItsFile() throws IOException {
+        files().moveAway().run();
+        machine.file("etc/xrdp/xrdp.ini", BEFORE);
+        List<String> changes = machine.changes();
+
+        files().correctKeys().forEach(SetupStep::run);
+
+        assertThat(globals()).containsEntry("port", "tcp://127.0.0.1:3390").containsEntry("security_layer", "tls");
+        assertThat(globals()).as("on a machine without that account").doesNotContainKey("runtime_user");
+        assertThat(machine.changes()).isEqualTo(changes);
+    }
+
+    private Map<String, String> globals() throws IOException {
+        return XrdpSettings.parse(Files.readString(settings())).section("Globals");
     }
 
     private Path settings() {

@@ -49,7 +49,7 @@ public final class HostConnector {
     private static final int NEGOTIATION = 11;
     private static final int NEGOTIATED = 2;
     private static final int SELECTED_PROTOCOL = 15;
-    private static final int TLS = 1;
+    static final int TLS = 1;
     private static final int NLA = 2;
 
     private final Vertx vertx;

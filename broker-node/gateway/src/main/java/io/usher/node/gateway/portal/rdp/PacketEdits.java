@@ -64,6 +64,10 @@ final class PacketEdits {
         data.setIntLE(SELECTED_PROTOCOL, protocol);
         CoreDataFixes.setKeyboardLayout(data, logon.keyboardLayout());
         CoreDataFixes.request32BitColour(data);
+        // No xrdp has NLA.
+        if (logon.needsWholeTiles() && protocol == HostConnector.TLS) {
+            CoreDataFixes.shrinkToWholeTiles(data);
+        }
         return packet;
     }
 

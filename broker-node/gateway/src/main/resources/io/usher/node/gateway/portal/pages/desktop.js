@@ -174,6 +174,7 @@ async function connect(seat, logon, watch, idle) {
   };
   const onConnected = (host) => {
     makeOpaque();
+    screen.keepNaturalSize(host, used.size);
     const terms = { session: seat.session, blocked, hasFuse: !host.lacksFuse, onClipboard: keepDesktopClipboard };
     transferFiles(host, terms, host.ended);
     shareClipboard(host, terms);

@@ -30,7 +30,7 @@ const REFUSALS = ["windows_logon_denied", "host_refused", "host_licensing", "hos
 // Reasons that are final, and that only this page can report for the help desk.
 const UNREPORTED = [
   "account_locked", "nla_failed", "host_tls_too_old", "windows_password_refused", "windows_password_expired",
-  "windows_account_restricted", "windows_workstation_denied", "windows_ntlm_blocked"
+  "windows_account_restricted", "windows_workstation_denied", "windows_ntlm_blocked", "not_in_group"
 ];
 
 export class Logon {

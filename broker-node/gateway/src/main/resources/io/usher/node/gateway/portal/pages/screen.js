@@ -4,6 +4,7 @@ import { view } from "./ironrdp/element.js";
 import { setUpTouch } from "./touch.js";
 
 export { showDesktop } from "./ironrdp/connection.js";
+export { keepNaturalSize } from "./ironrdp/natural-size.js";
 export { client, focusNewScreen, focusScreen, followsClipboard, hasFocus } from "./ironrdp/element.js";
 
 // Desktops are unusable below this, and are scaled down instead. RDP takes no more than the largest side.

@@ -21,6 +21,11 @@ const MAGIC = encoder.encode("USHR");
 const HEADER = 8;
 const NEWLINE = 10;
 const MAX_REPLY_BYTES = 10 << 20;
+/*
+ * Defect: since 0.10.7, xrdp-chansrv puts a header of its own before each message that fits into one chunk. So blanks
+ * make a request longer than that. Remove when no supported xrdp does.
+ */
+const MIN_REQUEST_BYTES = 1_600;
 
 /** @param {Uint8Array} bytes */
 export const startsMessage = (bytes) => MAGIC.every((byte, at) => bytes[at] === byte);
@@ -88,7 +93,8 @@ export class SessionHelper {
     if (this.#ended.aborted) {
       return Promise.reject(new Error("interrupted"));
     }
-    const body = join([encoder.encode(JSON.stringify(fields)), [NEWLINE], data]);
+    const line = JSON.stringify(fields).padEnd(MIN_REQUEST_BYTES - data.length);
+    const body = join([encoder.encode(line), [NEWLINE], data]);
     return new Promise((resolve, reject) => {
       this.#unsent.push({ kind, body, key, resolve, reject });
       this.#sendNext();

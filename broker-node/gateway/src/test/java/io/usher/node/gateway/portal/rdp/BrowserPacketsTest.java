@@ -8,6 +8,7 @@ import static io.usher.node.gateway.portal.rdp.BrowserBytes.erectDomain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.Stream;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,6 +29,17 @@ class BrowserPacketsTest {
 
     private final long seed = Long.getLong("usher.test.seed", new Random().nextLong());
     private final Random random = new Random(seed);
+
+    @Test
+    void theScreenShrinksToWholeTilesOnlyForAnXrdpThatMayNeedThem() {
+        Buffer sent = connectInitial().setUnsignedShortLE(CORE + 8, 1280).setUnsignedShortLE(CORE + 10, 720);
+        LogonData tiled = LOGON.withWholeTiles(true);
+
+        assertThat(Stream.of(new ConnectionSequence(tiled, 1), new ConnectionSequence(tiled, 2), new ConnectionSequence(LOGON, 1))
+                        .map(sequence -> sequence.pass(sent.copy()))
+                        .map(passed -> passed.getUnsignedShortLE(CORE + 8) + "x" + passed.getUnsignedShortLE(CORE + 10)))
+                .containsExactly("1280x704", "1280x720", "1280x720");
+    }
 
     @Test
     void theHostGetsLayoutLogonAndFewFramesHoweverTheBytesAreCut() {

@@ -4,10 +4,13 @@ import io.vertx.core.buffer.Buffer;
 
 /** Edits the Client Core Data (MS-RDPBCGR 2.2.1.3.2) in place. */
 public final class CoreDataFixes {
+    private static final int WIDTH = 8;
+    private static final int HEIGHT = 10;
     private static final int KEYBOARD_LAYOUT = 16;
     private static final int HIGH_COLOUR_DEPTH = 140;
     private static final int EARLY_CAPABILITIES = 144;
     private static final int WANTS_32_BIT = 0x0002;
+    private static final int TILE_SIDE = 64;
 
     private CoreDataFixes() {}
 
@@ -26,5 +29,15 @@ public final class CoreDataFixes {
     public static void request32BitColour(Buffer core) {
         core.setUnsignedShortLE(HIGH_COLOUR_DEPTH, 24)
                 .setUnsignedShortLE(EARLY_CAPABILITIES, core.getUnsignedShortLE(EARLY_CAPABILITIES) | WANTS_32_BIT);
+    }
+
+    /**
+     * Defect: since 0.10.7 xrdp drops the connection at a RemoteFX tile that reaches beyond the screen. Remove when no
+     * supported xrdp does, or the web client has the graphics pipeline, which is not affected.
+     */
+    public static void shrinkToWholeTiles(Buffer core) {
+        for (int side : new int[] {WIDTH, HEIGHT}) {
+            core.setUnsignedShortLE(side, core.getUnsignedShortLE(side) / TILE_SIDE * TILE_SIDE);
+        }
     }
 }

@@ -1,0 +1,49 @@
+// A desktop outlives an upgrade of xrdp, and the next one fits its window with the new version: XrdpStories.
+import assert from "node:assert/strict";
+import { copyBothWays } from "./clipboard-samples.mjs";
+import { inSession, onHost, open, signIn, usher, withPage } from "./installed-site.mjs";
+import { awaitMatch } from "./tab-picture.mjs";
+
+const [portal, user, password, upgrade] = process.argv.slice(2);
+const TOOLBAR = 40;
+
+const shell = (line) => inSession(user, line);
+const until = (condition) => onHost(`timeout 120 sh -c 'until ${condition}; do sleep 0.5; done'`);
+const xServer = () => onHost('pgrep -u "$1" -x Xorg', user);
+
+// The picture has this size on the host and in the page, where it is not stretched.
+async function expectSize(page, width, height) {
+  const canvas = page.locator(`canvas[width='${width}'][height='${height}']`);
+  await canvas.waitFor();
+  assert.equal((await awaitMatch(page, user)).size, `${width}x${height}`);
+  const box = await canvas.boundingBox();
+  assert.deepEqual([box.width, box.height], [width, height]);
+  await page.getByRole("button", { name: "Download a file" }).waitFor();
+}
+
+async function resize(page, window, expected) {
+  const before = await xServer();
+  await page.setViewportSize({ width: window[0], height: window[1] + TOOLBAR });
+  await expectSize(page, ...expected);
+  assert.equal(await xServer(), before);
+}
+
+await withPage(async (page) => {
+  await signIn(page, portal, user, password);
+  await open(page, "Desktop");
+  await expectSize(page, 1280, 720);
+
+  await onHost(upgrade);
+  assert.match((await usher("host", "check", "h1").catch((warned) => warned)).stdout, /xrdp still runs the old/);
+  await resize(page, [1100, 660], [1088, 640]);
+
+  await onHost('pkill -u "$1" -x xfce4-session', user);
+  await until('test -e "$(readlink /proc/$(systemctl show --value -p MainPID xrdp)/exe)" && ss -Hlt | grep -q :3390');
+  await page.goto(portal);
+  await open(page, "Desktop");
+  await expectSize(page, 1088, 640);
+  await resize(page, [1280, 720], [1280, 704]);
+  await copyBothWays(page, shell);
+  await page.screenshot({ path: "target/pictures/tab-backport.png" });
+  assert.deepEqual(page.faults, []);
+}, { viewport: { width: 1280, height: 720 + TOOLBAR }, permissions: ["clipboard-read", "clipboard-write"] });
