@@ -32,10 +32,10 @@ class DisplayTest(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.home, ignore_errors=True)
         # An empty XDG_RUNTIME_DIR keeps the test away from the session bus of whoever runs it.
         self.env = {"HOME": str(self.home), "XDG_RUNTIME_DIR": str(self.home), "PATH": "/usr/bin:/bin", "LANG": "C"}
-        server = self.spawn(
+        self.server = self.spawn(
             ["Xvfb", "-displayfd", "1", "-screen", "0", "1024x768x24", "-nolisten", "tcp", "-noreset"],
             stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
-        self.display = int(server.stdout.readline())
+        self.display = int(self.server.stdout.readline())
         self.env["DISPLAY"] = f":{self.display}"
 
     def spawn(self, command, **options):

@@ -136,7 +136,34 @@ class DesktopSessionTest(HelperTest):
         self.assertEqual(127, self.await_state(handled="4", starting=[])["failure"]["exitCode"])
         self.window("usher-message")
         os.kill(int(self.read("desktop.pid")), signal.SIGTERM)
-        self.await_end()
+        self.assertFalse(self.ends_with_crash())
+
+    def test_a_desktop_that_dies_of_a_fault_has_crashed(self):
+        self.set_desktop(self.script("desktop", "ulimit -c 0; echo $$ >desktop.pid; openbox & wait"))
+        self.start_desktop()
+        os.kill(int(self.read("desktop.pid")), signal.SIGSEGV)
+        self.assertTrue(self.ends_with_crash())
+
+    def test_an_x_server_that_is_killed_has_crashed(self):
+        self.start_desktop()
+        self.addCleanup(Path(f"/tmp/.X11-unix/X{self.display}").unlink, missing_ok=True)
+        self.server.kill()
+        self.assertTrue(self.ends_with_crash())
+
+    def test_an_x_server_that_is_told_to_end_has_not_crashed(self):
+        self.start_desktop()
+        self.server.terminate()
+        self.assertFalse(self.ends_with_crash())
+
+    def start_desktop(self):
+        self.start()
+        self.send(type="desktop", launch="1", resource="desktop")
+        # It waits until the desktop is ready.
+        self.launch("2", "editor", terminal("editor"))
+        self.await_state(running=["desktop", "editor"])
+
+    def ends_with_crash(self):
+        return any(state.get("crashed") for state in self.await_end())
 
     def test_a_desktop_that_cannot_start_leaves_the_applications_running(self):
         self.set_desktop(self.home / "missing")

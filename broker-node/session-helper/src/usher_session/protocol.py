@@ -54,6 +54,8 @@ class State:
     failure: Optional[Failure]
     # When the user last locked the screen, on the monotonic clock.
     locked_at: Optional[float] = None
+    # Only in the last report: whether the session ends because its desktop or X server has crashed.
+    crashed: bool = False
 
 
 def parse_request(line: bytes) -> Optional[Request]:
@@ -94,6 +96,8 @@ def encode_state(state: State) -> bytes:
     }
     if state.locked_at is not None:
         fields["millisSinceLock"] = int((time.monotonic() - state.locked_at) * 1000)
+    if state.crashed:
+        fields["crashed"] = True
     return json.dumps(fields, separators=(",", ":")).encode() + b"\n"
 
 

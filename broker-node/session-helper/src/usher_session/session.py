@@ -10,6 +10,7 @@ from typing import NoReturn, Optional
 
 from .agent import Agent
 from .applications import Applications, Phase
+from .crashes import XServer, is_crash
 from .display import WindowWatcher, activate, active_window, display_number
 from .environment import mark
 from .events import Callback, Events
@@ -35,6 +36,7 @@ _END_SIGNALS = (signal.SIGTERM, signal.SIGHUP, signal.SIGINT)
 class Session:
     def __init__(self, socket_path: str, desktop_script: str) -> None:
         self._display = display_number()
+        self._x_server = XServer(self._display)
         self._events = Events()
         self._agent = Agent(socket_path, self._events, self._handle)
         self._watcher = WindowWatcher(self._events, partial(_end, "the X server has ended"))
@@ -51,6 +53,7 @@ class Session:
         # What waits for the window manager.
         self._deferred: list[Callback] = []
         self._has_started = False
+        self._has_crashed = False
         self._was_busy_before_desktop = False
         self._last_request_at = time.monotonic()
         self._end_at: Optional[float] = None
@@ -66,6 +69,10 @@ class Session:
             while True:
                 self._step()
         finally:
+            self._has_crashed |= self._x_server.has_crashed()
+            if self._has_crashed:
+                logging.warning("the session has crashed")
+                self._report()
             # First, so that the agent keeps any launch that is not acknowledged for the user's next session.
             self._agent.close()
             for number in _END_SIGNALS:
@@ -140,6 +147,7 @@ class Session:
         # Xfce also exits with 0, before any window, if its user is logged on elsewhere on this host.
         had_window = self._watcher.has_seen_window or self._workspace.has_shown_window
         if was_ready or (exit_code == 0 and had_window and not has_applications):
+            self._has_crashed = is_crash(exit_code)
             _end(f"the desktop exited with code {exit_code}")
         # A desktop that cannot start must not cost the user the open applications.
         logging.warning("the desktop did not start (exit code %d): %s", exit_code, error)
@@ -215,8 +223,9 @@ class Session:
     def _report(self) -> None:
         running = [*self._desktops, *self._applications.in_phase(Phase.RUNNING)]
         starting = self._applications.in_phase(Phase.STARTING)
-        locked_at = self._screen_lock.locked_at
-        self._agent.report(State(self._display, self._handled, starting, running, self._failure, locked_at))
+        self._agent.report(State(
+            self._display, self._handled, starting, running, self._failure, self._screen_lock.locked_at,
+            self._has_crashed))
 
     def _end_if_empty(self, now: float) -> None:
         if not self._has_started or self._workspace.is_desktop() or self._applications.is_busy() or self._deferred:

@@ -1,6 +1,7 @@
 package io.usher.core.decide;
 
 import io.usher.core.command.CommandContext;
+import io.usher.core.command.ReportInventory;
 import io.usher.core.event.Event;
 import io.usher.core.event.Event.SessionChanged;
 import io.usher.core.event.SessionChange;
@@ -100,7 +101,8 @@ final class InventoryChanges {
     /**
      * The host does not report the session. Present in the result while the host still has something to do about it.
      */
-    Optional<Session> missing(Session session, LogPosition ordersDone, List<Event> events) {
+    Optional<Session> missing(Session session, ReportInventory inventory, List<Event> events) {
+        LogPosition ordersDone = inventory.ordersDone();
         SessionStatus status = session.status();
         if (session.state() == SessionState.ENDED) {
             changed(session, status.withoutAction(), SessionChange.OBSERVED, events);
@@ -122,8 +124,17 @@ final class InventoryChanges {
                     .orElse(session);
             return Optional.of(changed(empty, status.awaited(context.now()), SessionChange.OBSERVED, events));
         }
-        changed(session, status.ended(EndReason.GONE_FROM_HOST, context.now()), SessionChange.ENDED, events);
+        changed(session, status.ended(whyGone(session, inventory), context.now()), SessionChange.ENDED, events);
         return Optional.empty();
+    }
+
+    /** To the session's helper, a reset looks like a crash. */
+    private static EndReason whyGone(Session session, ReportInventory inventory) {
+        boolean hasCrashed = inventory
+                .health()
+                .filter(health -> health.crashed().contains(session.id()))
+                .isPresent();
+        return hasCrashed && !session.isLoggingOff() ? EndReason.CRASHED : EndReason.GONE_FROM_HOST;
     }
 
     /**

@@ -97,7 +97,7 @@ final class InventoryDecider {
             bindings.put(entry.key(), new Binding(entry.key(), session.id()));
         }
         for (Session missing : match.missing()) {
-            changes.missing(missing, command.ordersDone(), events).ifPresent(left -> after.put(left.id(), left));
+            changes.missing(missing, command, events).ifPresent(left -> after.put(left.id(), left));
         }
         after.keySet().removeAll(new FailedArrivals(view, context).settle(command, after, events));
         new HealthDecider(view, context)

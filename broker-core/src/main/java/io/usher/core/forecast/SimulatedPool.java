@@ -60,8 +60,8 @@ final class SimulatedPool {
     private static final Duration FIRST_MONDAY = Duration.ofDays(4);
 
     /** With home folders on their own disks, hosts would not be reset. */
-    private static final HealthReport HEALTHY =
-            new HealthReport(List.of(), List.of(), new HostFindings(Optional.of(HomeLocation.REMOTE), false));
+    private static final HealthReport HEALTHY = new HealthReport(
+            List.of(), List.of(), new HostFindings(Optional.of(HomeLocation.REMOTE), false), List.of());
 
     private final Broker broker = Broker.empty();
     private final int bootMinutes;

@@ -17,6 +17,7 @@ import io.usher.core.model.host.HostIdentity;
 import io.usher.core.model.host.IdentityProof;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.Session;
+import io.usher.core.model.session.SessionId;
 import io.usher.core.state.BrokerView;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +62,12 @@ record HealthCommands(Chance chance) {
         HostFindings findings = chance.percent(30) && view.featureLevel().covers(FeatureLevel.HOME_FOLDERS)
                 ? new HostFindings(Optional.of(chance.oneOf(List.of(HomeLocation.values()))), chance.percent(20))
                 : HostFindings.NONE;
-        return inventory.with(new HealthReport(problems, logons, findings));
+        List<SessionId> crashed = logons.stream()
+                .filter(logon -> logon.outcome() == LogonOutcome.SUCCEEDED)
+                .filter(any -> view.featureLevel().covers(FeatureLevel.CRASHED_SESSIONS))
+                .map(LogonResult::session)
+                .toList();
+        return inventory.with(new HealthReport(problems, logons, findings, crashed));
     }
 
     private LogonOutcome outcome() {

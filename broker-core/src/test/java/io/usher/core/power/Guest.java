@@ -127,7 +127,7 @@ final class Guest {
                             || farm.view().session(session).orElseThrow().isLoggingOff());
             ReportInventory inventory = new ReportInventory(
                     id, incarnation(), ++epoch, farm.view().applied(), List.copyOf(sessions.values()), List.of());
-            HealthReport health = new HealthReport(problems, List.of(), new HostFindings(homes, false));
+            HealthReport health = new HealthReport(problems, List.of(), new HostFindings(homes, false), List.of());
             farm.apply(isBroken() || homes.isPresent() ? inventory.with(health) : inventory);
             reportLoad();
             record();

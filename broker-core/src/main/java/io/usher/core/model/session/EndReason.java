@@ -11,7 +11,9 @@ public enum EndReason {
     /** Its host was removed from the site. */
     HOST_REMOVED,
     /** Ended on request or because its host could not admit the user, before an arrival; or while its host was lost. */
-    ENDED_ON_REQUEST;
+    ENDED_ON_REQUEST,
+    /** Its desktop or X server crashed; from feature level 7. */
+    CRASHED;
 
     /** Whether somebody asked for the end. The other reasons are conclusions, which a host can prove wrong. */
     public boolean isIntended() {

@@ -121,6 +121,7 @@ public final class Agent implements AutoCloseable {
                 redemptions,
                 new Orders(parts.sessions(), threads.sources(), presence, refusedSessions, parts.clock()),
                 logons,
+                helpers.ends(),
                 new Inventories.Wiring(
                         settings.timing().inventory(),
                         helpers::inventory,
@@ -363,6 +364,7 @@ public final class Agent implements AutoCloseable {
                 parts.sessions().unserved(),
                 parts.sessions().xrdp(),
                 parts.clock().sinceBoot());
+        inventories.takeUnserved(); // While the cause of their failure is still known.
         logons.observed(parts.sessions().xrdp(), parts.clock().sinceBoot());
         if (!hasBegun) {
             hasBegun = true;

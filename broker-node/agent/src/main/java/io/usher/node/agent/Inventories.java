@@ -2,6 +2,7 @@ package io.usher.node.agent;
 
 import io.usher.core.command.ReportInventory;
 import io.usher.core.model.session.Fence;
+import io.usher.node.agent.launch.SessionEnds;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse;
 import io.usher.proto.v1.HealthReport;
@@ -31,6 +32,7 @@ final class Inventories {
     private final Redemptions redemptions;
     private final Orders orders;
     private final LogonWatch health;
+    private final SessionEnds ends;
     private final Wiring wiring;
     private Optional<Sent> inFlight = Optional.empty();
     private List<ConnectRequest.InventoryEntry> lastReported = List.of();
@@ -84,7 +86,14 @@ final class Inventories {
      */
     record OrdersDone(String asOf, Orders.Carried carried) {}
 
-    Inventories(Presence presence, Redemptions redemptions, Orders orders, LogonWatch health, Wiring wiring) {
+    Inventories(
+            Presence presence,
+            Redemptions redemptions,
+            Orders orders,
+            LogonWatch health,
+            SessionEnds ends,
+            Wiring wiring) {
+        this.ends = ends;
         this.health = health;
         this.presence = presence;
         this.redemptions = redemptions;
@@ -116,10 +125,10 @@ final class Inventories {
 
     /** Sends an inventory if it is time for one. */
     void sendIfDue(Duration now) {
-        redemptions.takeUnserved().forEach(this::unserved);
+        takeUnserved();
         boolean hasHealthNews = health.poll();
         boolean mustWait = inFlight.isPresent() || redemptions.isAnyPending() || now.compareTo(notBefore) < 0;
-        if (mustWait || !presence.isKnown() || presence.isAnyUnnamed()) {
+        if (!ends.settle(now) || mustWait || !presence.isKnown() || presence.isAnyUnnamed()) {
             return;
         }
         List<ConnectRequest.InventoryEntry> entries = wiring.entries().get();
@@ -136,7 +145,7 @@ final class Inventories {
         long epoch = wiring.nextEpoch().getAsLong();
         List<ConnectRequest.ActionReport> results =
                 reports.values().stream().limit(ReportInventory.MAX_ENTRIES).toList();
-        inFlight = Optional.of(new Sent(epoch, entries, results, health.report(), !isCarryingOut));
+        inFlight = Optional.of(new Sent(epoch, entries, results, health.report(ends.crashed(entries)), !isCarryingOut));
         var inventory = ConnectRequest.Inventory.newBuilder()
                 .setEpoch(epoch)
                 .setOrdersDone(ordersDone)
@@ -144,6 +153,10 @@ final class Inventories {
                 .addAllReports(results);
         inFlight.get().health().ifPresent(inventory::setHealth);
         wiring.send().accept(ConnectRequest.newBuilder().setInventory(inventory).build());
+    }
+
+    void takeUnserved() {
+        redemptions.takeUnserved().forEach(this::unserved);
     }
 
     /** The brokers are told at once, so that the next attempt of the user ends at another host. */
@@ -168,6 +181,7 @@ final class Inventories {
         }
         boolean takesOrders = inFlight.get().takesOrders();
         inFlight.get().health().ifPresent(health::delivered);
+        inFlight.get().health().map(HealthReport::getCrashedSessionsList).ifPresent(ends::delivered);
         lastReported = inFlight.get().entries();
         inFlight.get().reports().forEach(report -> reports.remove(report.getOrderId(), report));
         inFlight = Optional.empty();

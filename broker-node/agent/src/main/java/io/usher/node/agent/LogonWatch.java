@@ -119,10 +119,14 @@ final class LogonWatch {
             monitor.ifPresent(HealthMonitor::suspect);
         }
         if (monitor.isPresent() && outcomes.size() < MAX_LOGONS) {
+            LogonCause cause = cause(session, outcome);
+            // What one user lacks must not eject the host.
+            boolean isUsersOwn = outcome == LogonOutcome.LOGON_OUTCOME_NO_DESKTOP
+                    && cause != LogonCause.LOGON_CAUSE_UNSPECIFIED;
             outcomes.add(HealthReport.Logon.newBuilder()
                     .setSession(AgentResourceNames.session(session))
-                    .setOutcome(outcome)
-                    .setCause(cause(session, outcome))
+                    .setOutcome(isUsersOwn ? LogonOutcome.LOGON_OUTCOME_NO_RESPONSE : outcome)
+                    .setCause(cause)
                     .build());
         }
     }
@@ -231,13 +235,16 @@ final class LogonWatch {
                 : problem;
     }
 
-    Optional<HealthReport> report() {
-        return monitor.map(present -> current.toBuilder().addAllLogons(outcomes).build());
+    Optional<HealthReport> report(List<String> crashedSessions) {
+        return monitor.map(present -> current.toBuilder()
+                .addAllLogons(outcomes)
+                .addAllCrashedSessions(crashedSessions)
+                .build());
     }
 
     /** The brokers have answered the inventory with this report. */
     void delivered(HealthReport report) {
-        reported = report.toBuilder().clearLogons().build();
+        reported = report.toBuilder().clearLogons().clearCrashedSessions().build();
         outcomes.subList(0, report.getLogonsCount()).clear();
         if (outcomes.isEmpty()) {
             closeFailed();

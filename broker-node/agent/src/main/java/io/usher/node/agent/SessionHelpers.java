@@ -6,6 +6,7 @@ import io.usher.core.model.session.Fence;
 import io.usher.node.agent.idle.IdleWatch;
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.launch.Launches;
+import io.usher.node.agent.launch.SessionEnds;
 import io.usher.node.agent.session.HostConnection;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.SessionSource;
@@ -171,6 +172,10 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
         return xrdp.isEmpty()
                 ? entries()
                 : entries().stream().map(launches::describe).map(idle::describe).toList();
+    }
+
+    SessionEnds ends() {
+        return launches.ends();
     }
 
     /** Takes the brokers' answer to a ticket whose user has been admitted. */

@@ -16,6 +16,7 @@ import io.usher.node.agent.health.HealthCheck;
 import io.usher.node.agent.health.HealthMonitor;
 import io.usher.node.agent.health.HostChecks;
 import io.usher.node.agent.load.LoadSample;
+import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.agent.session.HostConnection;
 import io.usher.node.agent.session.SimulatedSessionSource;
 import io.usher.node.agent.session.XDisplay;
@@ -134,8 +135,13 @@ final class AgentFixture implements AutoCloseable {
 
     /** Starts other brokers, and another agent that reports health. */
     void startAnewWith(HealthCheck check) {
+        startAnewWith(check, Optional.empty());
+    }
+
+    /** The same, with an agent that may know the accounts of its host. */
+    void startAnewWith(HealthCheck check, Optional<LogonAnswers> logons) {
         HostChecks checks = new HostChecks(new HealthMonitor(List.of(check), this::now), Map.of());
-        questions = new AgentQuestions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(checks));
+        questions = new AgentQuestions(logons, Optional.empty(), Optional.empty(), Optional.of(checks));
         startAnew(false, unchanged -> {});
     }
 

@@ -6,17 +6,23 @@ import static org.awaitility.Awaitility.await;
 import io.usher.core.model.security.UserName;
 import io.usher.node.agent.health.CheckResult;
 import io.usher.node.agent.health.HealthCheck;
+import io.usher.node.agent.logon.FakeAccounts;
+import io.usher.node.agent.logon.LogonAnswers;
+import io.usher.node.agent.logon.TlsSessionHost;
 import io.usher.node.agent.session.SessionSourceException;
 import io.usher.node.agent.session.XrdpStatus;
 import io.usher.proto.v1.ConnectRequest.MessageCase;
 import io.usher.proto.v1.ConnectResponse;
 import io.usher.proto.v1.HealthProblem;
 import io.usher.proto.v1.HealthProblem.Cause;
+import io.usher.proto.v1.LogonCause;
 import io.usher.proto.v1.LogonOutcome;
 import io.usher.proto.v1.PrepareLogonRequest;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -87,6 +93,31 @@ class AgentHealthTest {
 
         awaitOutcome(LogonOutcome.LOGON_OUTCOME_DENIED, LogonOutcome.LOGON_OUTCOME_SUCCEEDED);
         assertThat(closed).isNotDone();
+    }
+
+    @Test
+    void aMissingHomeIsNamedForAnRdpClientAndDoesNotCountAgainstTheHost() throws IOException {
+        FakeAccounts accounts = new FakeAccounts("alice");
+        accounts.withoutHome.add("alice");
+        try (TlsSessionHost xrdp = new TlsSessionHost()) {
+            LogonAnswers logons = new LogonAnswers(
+                    xrdp.certificate(fixture::now), Optional.of(accounts), Optional.empty(), Optional.empty(), false);
+            fixture.startAnewWith(
+                    new HealthCheck("any", Duration.ofDays(1), DOWN, () -> result), Optional.of(logons.withXrdp()));
+            fixture.awaitLease();
+            fixture.answerRedemptions(FakeBroker.entryFor("alice"));
+            Entry.Granted entry = (Entry.Granted) fixture.admit(AgentFixture.ticket(100));
+            fixture.connect(entry.session());
+            fixture.unserved.putAll(ALICE_FROM_NOW_ON);
+            fixture.leave(entry, true);
+            awaitObservations();
+            fixture.sleep(Duration.ofSeconds(3));
+
+            awaitOutcome(LogonOutcome.LOGON_OUTCOME_NO_RESPONSE);
+            assertThat(fixture.current().heard(MessageCase.INVENTORY))
+                    .flatMap(message -> message.getInventory().getHealth().getLogonsList())
+                    .allMatch(logon -> logon.getCause() == LogonCause.LOGON_CAUSE_NO_HOME);
+        }
     }
 
     @Test

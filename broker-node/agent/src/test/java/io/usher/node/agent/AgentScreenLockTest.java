@@ -51,7 +51,7 @@ class AgentScreenLockTest {
         }
     }
 
-    private static HelperSetup install(Path directory, Path socket) throws IOException {
+    static HelperSetup install(Path directory, Path socket) throws IOException {
         for (String program : List.of("python3", "openbox", "tint2", "wmctrl", "xprop", "session/usher-session")) {
             Files.createDirectories(directory.resolve(program).getParent());
             Files.createFile(

@@ -169,6 +169,7 @@ class HostHealthGrpcTest {
                         .setExactCause(Cause.CAUSE_NOT_MOUNTED))
                 .setHomes(HomeLocation.HOME_LOCATION_LOCAL)
                 .setRestartNeeded(true)
+                .addCrashedSessions("sessions/s-1-0")
                 .build();
         var duringUpgrade = HealthMapping.toReport(report, FeatureLevel.FLOOR);
         assertThat(duringUpgrade.needs()).isLessThanOrEqualTo(FeatureLevel.FLOOR);

@@ -93,7 +93,8 @@ final class HelperProtocol {
                 Optional.of(message.path("failure")).filter(JsonNode::isObject).map(HelperProtocol::failure),
                 Optional.of(message.path("millisSinceLock"))
                         .filter(JsonNode::isIntegralNumber)
-                        .map(millis -> Duration.ofMillis(Math.clamp(millis.longValue(), 0, MAX_LOCK_AGE.toMillis()))));
+                        .map(millis -> Duration.ofMillis(Math.clamp(millis.longValue(), 0, MAX_LOCK_AGE.toMillis()))),
+                message.path("crashed").booleanValue());
     }
 
     private static List<String> resources(JsonNode ids) {

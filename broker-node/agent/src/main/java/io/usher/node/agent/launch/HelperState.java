@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param running resources/{resource} that run
  * @param failure the latest application that could not be started
  * @param lockAge the time from the latest lock of the screen to this report
+ * @param hasCrashed whether the session is ending because its desktop or X server has crashed
  */
 record HelperState(
         int display,
@@ -21,4 +22,5 @@ record HelperState(
         List<String> starting,
         List<String> running,
         Optional<FailedLaunch> failure,
-        Optional<Duration> lockAge) {}
+        Optional<Duration> lockAge,
+        boolean hasCrashed) {}

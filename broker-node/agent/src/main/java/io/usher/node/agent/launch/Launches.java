@@ -38,6 +38,7 @@ public final class Launches implements Closeable {
     /** By the host's key of the session. */
     private final Map<String, SessionLaunches> sessions = new HashMap<>();
 
+    private final SessionEnds ends = new SessionEnds();
     private Optional<HelperSocket> socket = Optional.empty();
     private boolean isDesktopPublished = true;
 
@@ -150,6 +151,11 @@ public final class Launches implements Closeable {
                 update(entry, display, helper, now);
             });
         }
+        sessions.forEach((key, session) -> {
+            if (!displays.containsKey(key)) {
+                session.end(ends, now);
+            }
+        });
         sessions.keySet().retainAll(displays.keySet());
         pending.values().removeIf(PendingLaunches::isEmpty);
         expire(unmatched, now);
@@ -170,7 +176,8 @@ public final class Launches implements Closeable {
 
     private void update(InventoryEntry entry, XDisplay display, Optional<HelperConnection> helper, Duration now) {
         SessionLaunches session = sessions.computeIfAbsent(entry.getKey(), key -> new SessionLaunches(key, host));
-        session.connect(helper);
+        session.connect(entry.getSession(), helper);
+        ends.running(entry.getSession());
         Optional.ofNullable(pending.get(entry.getSession()))
                 .ifPresent(launches -> session.deliver(launches, display, now));
         boolean mayGetLaunch = host.awaitsLaunch()
@@ -183,6 +190,10 @@ public final class Launches implements Closeable {
         if (!mayGetLaunch && !isAnyHeld) {
             session.finishStart(isDesktopPublished);
         }
+    }
+
+    public SessionEnds ends() {
+        return ends;
     }
 
     /** Whether the helper of sessions/{session} is connected, and has reported. */

@@ -24,6 +24,10 @@ final class SessionLaunches {
     private final String key;
     private final Launches.Host host;
     private Optional<HelperConnection> helper = Optional.empty();
+    /** Stays when the connection has closed, since its last report says why. */
+    private Optional<HelperConnection> latestHelper = Optional.empty();
+
+    private String session = "";
     private Optional<FailedLaunch> failure = Optional.empty();
     private Optional<Duration> locked = Optional.empty();
     private boolean hasOpened;
@@ -35,9 +39,11 @@ final class SessionLaunches {
         this.host = host;
     }
 
-    /** Sets the connection of the helper, which has reported its state. */
-    void connect(Optional<HelperConnection> connection) {
+    /** Sets sessions/{session}, if known, and the connection of the helper, which has reported its state. */
+    void connect(String name, Optional<HelperConnection> connection) {
+        session = name;
         helper = connection;
+        latestHelper = connection.or(() -> latestHelper);
         locked = helper.flatMap(HelperConnection::locked).or(() -> locked);
         state().ifPresent(state -> {
             hasOpened |= !state.starting().isEmpty() || !state.running().isEmpty();
@@ -46,6 +52,11 @@ final class SessionLaunches {
                 failure = state.failure();
             }
         });
+    }
+
+    /** Hands the helper over, once the X server has gone. */
+    void end(SessionEnds ends, Duration now) {
+        latestHelper.filter(any -> !session.isEmpty()).ifPresent(last -> ends.ended(session, last, now));
     }
 
     boolean hasHelper() {

@@ -232,6 +232,7 @@ final class LaunchRoutes {
         return new JsonObject()
                 .put("state", LaunchState.of(launch, found).word())
                 .put("started", LaunchState.hasStarted(session))
+                .put("crashed", session.getEndReason() == Session.EndReason.END_REASON_CRASHED)
                 .put("running", new JsonArray(running))
                 .put("failedFence", session.getLaunchFailure().getFence())
                 .put("failureCause", word(session.getLaunchFailure().getCause()));

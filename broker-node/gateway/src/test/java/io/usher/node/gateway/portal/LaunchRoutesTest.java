@@ -125,6 +125,7 @@ class LaunchRoutesTest {
                 .isEqualTo(new JsonObject()
                         .put("state", "connected")
                         .put("started", true)
+                        .put("crashed", false)
                         .put("running", JsonArray.of("editor"))
                         .put("failedFence", seat.getString("fence"))
                         .put("failureCause", "outdated_host"));

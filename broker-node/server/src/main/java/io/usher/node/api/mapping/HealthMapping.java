@@ -23,6 +23,7 @@ import io.usher.proto.v1.HealthProblem.Cause;
 import io.usher.proto.v1.HostHealth.State;
 import io.usher.proto.v1.ReportLogonRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -73,7 +74,12 @@ public final class HealthMapping {
                                                 logon.getOutcome() != io.usher.proto.v1.LogonOutcome.UNRECOGNIZED)
                                         .map(HealthMapping::toResult)
                                         .toList(),
-                                knowsHomes ? toFindings(report) : HostFindings.NONE));
+                                knowsHomes ? toFindings(report) : HostFindings.NONE,
+                                level.covers(FeatureLevel.CRASHED_SESSIONS) ? toCrashed(report) : List.of()));
+    }
+
+    private static List<SessionId> toCrashed(io.usher.proto.v1.HealthReport report) {
+        return report.getCrashedSessionsList().stream().map(Names::session).toList();
     }
 
     private static Optional<HealthProblem> toProblem(io.usher.proto.v1.HealthProblem problem, boolean knowsHomes) {

@@ -65,7 +65,8 @@ public final class ReportGrpc extends ReportServiceGrpc.ReportServiceImplBase {
             AccessKind.SIGN_IN_FAILED,
             AccessKind.SECOND_FACTOR_MISSING,
             AccessKind.SECOND_FACTOR_FAILED,
-            AccessKind.LOGON_FAILED);
+            AccessKind.LOGON_FAILED,
+            AccessKind.SESSION_END);
 
     private final Calls calls;
     private final AccessRecord record;
@@ -139,6 +140,8 @@ public final class ReportGrpc extends ReportServiceGrpc.ReportServiceImplBase {
                         .setHeader(header)
                         .addAllEvents(page.events().stream()
                                 .takeWhile(event -> event.kind() != AccessKind.SIGN_IN)
+                                .filter(event -> event.kind() != AccessKind.SESSION_END
+                                        || event.detail().equals("crashed"))
                                 .map(ReportMapping::toProto)
                                 .toList())
                         .setOmissions(ReportMapping.omissions(gaps, reader))

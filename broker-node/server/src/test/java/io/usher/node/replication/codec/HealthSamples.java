@@ -49,7 +49,8 @@ final class HealthSamples {
     static final HealthReport REPORT = new HealthReport(
             List.of(FULL),
             List.of(new LogonResult(new SessionId(ASSIGNED), LogonOutcome.DENIED, Optional.of(LogonCause.NO_HOME))),
-            FINDINGS);
+            FINDINGS,
+            List.of(new SessionId(ASSIGNED)));
 
     static final ReportLogon LOGON = new ReportLogon(
             new SessionId(ASSIGNED),

@@ -31,12 +31,18 @@ export function logonFailure({ detail, host }) {
 }
 
 /** @param {AccessEvent} event */
-function what({ kind }) {
+export function isCrash({ kind, detail }) {
+  return kind === "KIND_SESSION_END" && detail === "crashed";
+}
+
+/** @param {AccessEvent} event */
+function what(event) {
+  const { kind } = event;
   if (kind === "KIND_SHADOW") {
     return "help-desk request";
   }
   const text = spoken(plain(kind, "KIND_"));
-  return /FAILED|REFUSED/.test(kind) ? state("warning", text) : text;
+  return /FAILED|REFUSED/.test(kind) || isCrash(event) ? state("warning", text) : text;
 }
 
 /**

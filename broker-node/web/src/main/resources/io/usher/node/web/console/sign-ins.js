@@ -4,9 +4,9 @@ import { ask, now } from "./api.js";
 import { may } from "./caller.js";
 import { offer } from "./dialog.js";
 import { actions, bdi, card, element, remark, state, table } from "./dom.js";
-import { EVENT_COLUMNS, logonFailure, spoken } from "./report-rows.js";
+import { EVENT_COLUMNS, isCrash, logonFailure, spoken } from "./report-rows.js";
 import { readFactors } from "./second-factor.js";
-import { clock, isolated, plain } from "./words.js";
+import { clock, id, isolated, plain } from "./words.js";
 
 /** @typedef {{ method: string, clientAddress: string, gateway: string, createTime: number }} SignIn */
 /** @typedef {import("./report-rows.js").AccessEvent} AccessEvent */
@@ -52,9 +52,13 @@ function seesOnlyProblems() {
 
 /** @param {string} user */
 async function readAttempts(user) {
-  return seesOnlyProblems()
-    ? (await ask("ReportService/ListSignInProblems", { user })).events
-    : latestEvents({ user, kinds: ["KIND_SIGN_IN", "KIND_SECOND_FACTOR_MISSING", ...FAILURES] }, WEEK, LATEST);
+  if (seesOnlyProblems()) {
+    return (await ask("ReportService/ListSignInProblems", { user })).events;
+  }
+  const kinds = ["KIND_SIGN_IN", "KIND_SECOND_FACTOR_MISSING", "KIND_SESSION_END", ...FAILURES];
+  // The record has no filter for the reason of an end.
+  const events = await latestEvents({ user, kinds }, WEEK, 10 * LATEST);
+  return events?.filter((event) => event.kind !== "KIND_SESSION_END" || isCrash(event)).slice(0, LATEST);
 }
 
 /** @param {Attempts} attempts */
@@ -78,7 +82,7 @@ export async function latestEvents(wanted, period, pageSize) {
 }
 
 /**
- * Why the latest attempt to sign in, or a logon since, failed, if it did.
+ * Why the latest attempt to sign in, or a logon or session since, failed, if it did.
  * @param {Attempts | false | undefined} attempts
  */
 export function signInProblem(attempts) {
@@ -88,6 +92,9 @@ export function signInProblem(attempts) {
   }
   if (latest.kind === "KIND_LOGON_FAILED") {
     return state("warning", `A logon failed (${clock(latest.eventTime)}): ${logonFailure(latest)}.`);
+  }
+  if (isCrash(latest)) {
+    return state("warning", `A session crashed (${clock(latest.eventTime)}) on ${id(latest.host)}.`);
   }
   const reason = {
     KIND_SECOND_FACTOR_MISSING: "no second factor has been entered",

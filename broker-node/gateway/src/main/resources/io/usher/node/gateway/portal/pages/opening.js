@@ -15,7 +15,7 @@ import { problem, text } from "./texts.js";
 /** @typedef {{ launch: string }} Seat */
 /** @typedef {{ resource: string, session?: string, reconnect?: boolean, fence?: string }} Target */
 /**
- * @typedef {{ state: string, started?: boolean, running?: string[], failedFence?: string,
+ * @typedef {{ state: string, started?: boolean, crashed?: boolean, running?: string[], failedFence?: string,
  *   failureCause?: string }} Report
  */
 
@@ -52,6 +52,7 @@ export class Opening {
   #hasFailed = false;
   /** Of the latest launch. It outlasts the session that the page gives up for it. */
   #failureCause = "";
+  #hasCrashed = false;
   #isNewSession = false;
   /** Whether the resource was started, and has no window yet. */
   #isLaunching = false;
@@ -249,6 +250,9 @@ export class Opening {
     if (GONE.includes(reason) && hasLoggedOff(this.#assignedSession)) {
       return [text("loggedOff"), text("applicationsClosed"), text("startAgain")];
     }
+    if (GONE.includes(reason) && this.#hasCrashed) {
+      return [text("sessionCrashed"), text("sessionCrashedAdvice"), text("startAgain")];
+    }
     if (reason.startsWith(KEPT)) {
       return [text("sessionKept"), problem(reason.slice(KEPT.length)), text("tryAgain")];
     }
@@ -274,7 +278,8 @@ export class Opening {
   }
 
   /** @param {Report} report */
-  #update({ state, started, running = [], failedFence, failureCause = "" }) {
+  #update({ state, started, crashed = false, running = [], failedFence, failureCause = "" }) {
+    this.#hasCrashed = crashed;
     // The host has admitted the ticket and has a session: from now on, connecting again must start nothing.
     if (started && state !== "pending") {
       this.#target = { ...this.#target, session: this.#assignedSession, reconnect: true };
