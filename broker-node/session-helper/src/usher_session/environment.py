@@ -1,16 +1,20 @@
 """The environment of applications: the login profile with a session bus, or the desktop's."""
 
+import contextlib
 import logging
 import os
 import select
 import shutil
+import signal
 import subprocess
+import time
 from pathlib import Path
 from typing import Optional
 
 from . import FOLDER
-from .processes import COMMAND_TIMEOUT, Environment, output_of
+from .processes import COMMAND_TIMEOUT, STOP_TIMEOUT, Environment, output_of
 from .screen_lock import lock_command
+from .xfce import adapt_xfce
 
 PROFILE_TIMEOUT = 15.0
 
@@ -65,6 +69,8 @@ class Environments:
         folders = self._original.variables.get("XDG_CONFIG_DIRS") or "/etc/xdg"
         defaults = {"XDG_CONFIG_DIRS": f"{FOLDER / 'xdg'}:{folders}", **lock_command()}
         desktop = self._original.plus(self._bus_variables).plus(defaults).plus(mark(""))
+        _stop_xfconfd(desktop)
+        desktop = desktop.plus(adapt_xfce(desktop.variables))
         # The bus starts Xfce's settings daemon, and Xfce 4.18 does not pass the variable on by itself.
         _pass_to_bus(desktop, "XDG_CONFIG_DIRS")
         return desktop
@@ -137,6 +143,26 @@ def _pass_to_bus(environment: Environment, *names: str) -> None:
     update = ["dbus-update-activation-environment", "--systemd", *names]
     if address and output_of(update, {**environment.variables, _BUS: address}) is None:
         logging.warning("could not pass %s to the session bus", " and ".join(names))
+
+
+def _stop_xfconfd(environment: Environment) -> None:
+    """Xfce's settings daemon can outlive a session, and reads its files only once. The bus starts it again."""
+    address = _bus_address(environment)
+    if not address or shutil.which("dbus-send") is None:
+        return
+    answer = output_of(
+        ["dbus-send", "--session", "--print-reply=literal", "--dest=org.freedesktop.DBus", "/",
+         "org.freedesktop.DBus.GetConnectionUnixProcessID", "string:org.xfce.Xfconf"],
+        {**environment.variables, _BUS: address})
+    if not answer:
+        return
+    pid = int(answer.split()[-1])
+    deadline = time.monotonic() + STOP_TIMEOUT
+    with contextlib.suppress(ProcessLookupError):
+        os.kill(pid, signal.SIGTERM)
+    # It saves pending changes first.
+    while variables_of(pid) and time.monotonic() < deadline:
+        time.sleep(0.02)
 
 
 def _load_profile(original: Environment) -> Environment:

@@ -76,7 +76,8 @@ public final class UserCommand extends CommandGroup {
             name = "problems",
             description = {
                 "Show why a user cannot sign in or log on.",
-                "Lists the failed and unfinished attempts since the latest sign-in, the newest first, within 7 days."
+                "Lists the failed and unfinished attempts and the crashed sessions since the latest sign-in, the"
+                        + " newest first, within 7 days."
             },
             footer = "  usher user problems alice")
     static final class Problems extends ReadCommand {

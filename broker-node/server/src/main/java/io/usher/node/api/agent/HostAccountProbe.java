@@ -65,8 +65,8 @@ public record HostAccountProbe(Supplier<List<BrokerAgents>> brokers) {
         return switch (answer.getOutcome()) {
             case OUTCOME_DONE ->
                 answer.getPassword().getLacksHome()
-                        ? Optional.of(
-                                user + " has no home folder; run 'pam-auth-update --enable mkhomedir' on the host")
+                        ? Optional.of(user + " has no home folder; create it on the file server, or for local"
+                                + " folders run 'pam-auth-update --enable mkhomedir' on the host")
                         : Optional.empty();
             case OUTCOME_UNKNOWN_ACCOUNT ->
                 Optional.of(user + " has no account there; connect the host to the directory, as with sssd");
