@@ -30,7 +30,8 @@ class DefaultDesktopStories {
     @Test
     void aHomeFolderThatRootCannotCreateIsMissing() throws IOException {
         // The lab has no NFS. To root, a read-only file system gives the same answer as an export that squashes root.
-        site.host().type("mount --mkdir -t tmpfs -o ro,mode=755 homes /srv/homes && pam-auth-update --enable mkhomedir");
+        site.host().type("mount --mkdir -t tmpfs -o ro,mode=755 homes /srv/homes");
+        site.host().type("pam-auth-update --enable mkhomedir");
         site.afterStory(() -> site.host().type("umount --lazy /srv/homes && pam-auth-update --disable mkhomedir"));
         LabUser user = site.newUser();
         site.host().type("usermod --home /srv/homes/%1$s %1$s".formatted(user.name()));

@@ -8,6 +8,7 @@ import org.junit.platform.suite.api.Suite;
 @SelectClasses({
     AvailabilityStories.class,
     ConsoleStories.class,
+    DefaultDesktopStories.class,
     DeviceStories.class,
     DegradedStories.class,
     DomainStories.class,
