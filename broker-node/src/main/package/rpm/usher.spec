@@ -83,6 +83,10 @@ if [ "$1" -eq 0 ]; then
 fi
 
 %postun
+# The agent's limits for users.
+if [ "$1" -eq 0 ]; then
+  rm -f /run/systemd/system/*.d/11-usher.conf /run/systemd/user.conf.d/11-usher.conf
+fi
 if [ -d /run/systemd/system ]; then
   systemctl daemon-reload
 fi

@@ -233,6 +233,7 @@ public final class Agent implements AutoCloseable {
             case INVENTORY_TAKEN -> {
                 inventories.answered(message.getInventoryTaken());
                 helpers.answered(message.getInventoryTaken());
+                parts.questions().slices().ifPresent(slices -> slices.answered(message.getInventoryTaken()));
             }
             case ORDERS_WAITING -> inventories.due();
             case TICKET_KEYS -> {

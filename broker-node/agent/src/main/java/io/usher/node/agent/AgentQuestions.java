@@ -5,6 +5,7 @@ import io.usher.node.agent.health.HostChecks;
 import io.usher.node.agent.logon.LogonAnswers;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.shadow.Shadows;
+import io.usher.node.agent.slice.UserSlices;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectRequest.Register;
 import io.usher.proto.v1.ConnectResponse.Question;
@@ -21,13 +22,15 @@ import java.util.function.Consumer;
  * @param shadows shares screens with the help desk; empty for a host that does not
  * @param checks of its health; empty for a host that reports none
  * @param onPortalLogon receives the sessions/{session} to which a portal is about to connect
+ * @param slices measures and limits users; empty for a host without systemd
  */
 public record AgentQuestions(
         Optional<LogonAnswers> logons,
         Optional<ApplicationAnswers> applications,
         Optional<Shadows> shadows,
         Optional<HostChecks> checks,
-        Consumer<String> onPortalLogon) {
+        Consumer<String> onPortalLogon,
+        Optional<UserSlices> slices) {
 
     /** For a simulated host. */
     public static final AgentQuestions NONE = new AgentQuestions(Optional.empty(), Optional.empty());
@@ -38,7 +41,7 @@ public record AgentQuestions(
             Optional<ApplicationAnswers> applications,
             Optional<Shadows> shadows,
             Optional<HostChecks> checks) {
-        this(logons, applications, shadows, checks, session -> {});
+        this(logons, applications, shadows, checks, session -> {}, Optional.empty());
     }
 
     /** For a host that shares no screens and checks nothing. */
@@ -73,6 +76,7 @@ public record AgentQuestions(
                                 .setOutcome(Answer.Outcome.OUTCOME_DONE)
                                 .setHostCheck(result)
                                 .build()));
+            case USAGE, END_JOBS -> slices.map(users -> users.answers().answer(question, presence.entries()));
             case SHADOW ->
                 shadows.map(host -> host.answer(
                                 question.getShadow(),

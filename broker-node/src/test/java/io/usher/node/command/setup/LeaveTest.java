@@ -54,6 +54,18 @@ class LeaveTest {
     }
 
     @Test
+    void aHostThatLeavesLiftsOnlyItsOwnLimitsOnUsers() throws IOException {
+        machine.file("etc/usher/agent.yaml", "host: [");
+        Path own = machine.file("run/systemd/system/user-.slice.d/11-usher.conf", "[Slice]\n");
+        Path other = machine.file("run/systemd/system/user-.slice.d/50-local.conf", "[Slice]\n");
+
+        Run left = usher("host leave --yes");
+
+        assertThat(own).as(left.err()).doesNotExist();
+        assertThat(other).exists();
+    }
+
+    @Test
     void nothingChangesWhileAServiceRunsWithoutSystemd() throws IOException {
         Path configuration = machine.file("etc/usher/agent.yaml", "host: [");
         Process agent =

@@ -30,6 +30,7 @@ import io.usher.node.agent.session.UtmpSessionSource;
 import io.usher.node.agent.session.XrdpPorts;
 import io.usher.node.agent.session.XrdpSessionSource;
 import io.usher.node.agent.shadow.Shadows;
+import io.usher.node.agent.slice.UserSlices;
 import io.usher.node.config.Address;
 import io.usher.node.config.ClientTls;
 import io.usher.node.enrollment.CertificateRenewal;
@@ -66,18 +67,21 @@ public final class AgentProcess implements AutoCloseable {
     private final LoadSource load;
     private final Agent agent;
     private final Optional<RdpListener> listener;
+    private final Optional<UserSlices> slices;
 
     private AgentProcess(
             AgentThreads threads,
             BrokerConnections connections,
             LoadSource load,
             Agent agent,
-            Optional<RdpListener> listener) {
+            Optional<RdpListener> listener,
+            Optional<UserSlices> slices) {
         this.threads = threads;
         this.connections = connections;
         this.load = load;
         this.agent = agent;
         this.listener = listener;
+        this.slices = slices;
     }
 
     /**
@@ -118,8 +122,11 @@ public final class AgentProcess implements AutoCloseable {
         BrokerConnections connections = security(config).connections("usher-agent");
         AgentThreads threads = AgentThreads.start();
         try {
-            SessionSource sessions = sessions(config, clock);
-            Agent.Parts parts = new Agent.Parts(sessions, load, clock, connections, questions(config, sessions, clock));
+            SessionSource own = sessions(config, clock);
+            Optional<UserSlices> slices = isSessionHost(config) ? UserSlices.start(own, clock) : Optional.empty();
+            SessionSource sessions = slices.map(UserSlices::sessions).orElse(own);
+            Agent.Parts parts =
+                    new Agent.Parts(sessions, load, clock, connections, questions(config, sessions, slices, clock));
             Agent agent = new Agent(settings(config), parts, threads);
             Optional<RdpListener> listener = Optional.empty();
             if (config.door().isPresent()) {
@@ -132,7 +139,7 @@ public final class AgentProcess implements AutoCloseable {
                 XrdpSettingsCheck.logWarnings();
             }
             LOG.info("the agent of host={} has started", config.host().id());
-            return new AgentProcess(threads, connections, load, agent, listener);
+            return new AgentProcess(threads, connections, load, agent, listener, slices);
         } catch (IOException e) {
             load.close();
             threads.close();
@@ -150,6 +157,7 @@ public final class AgentProcess implements AutoCloseable {
     public void close() {
         listener.ifPresent(RdpListener::close);
         agent.close();
+        slices.ifPresent(UserSlices::close);
         load.close();
         threads.close();
         connections.close();
@@ -215,17 +223,23 @@ public final class AgentProcess implements AutoCloseable {
                 : configured::toString;
     }
 
-    private static AgentQuestions questions(AgentConfig config, SessionSource sessions, BootClock clock) {
-        // An administrator's commands may describe the sessions of another machine.
-        boolean isSessionHost = !(config.source() instanceof AgentConfig.Source.Command);
+    /** An administrator's commands may describe the sessions of another machine. */
+    private static boolean isSessionHost(AgentConfig config) {
+        return !(config.source() instanceof AgentConfig.Source.Command);
+    }
+
+    private static AgentQuestions questions(
+            AgentConfig config, SessionSource sessions, Optional<UserSlices> slices, BootClock clock) {
         return new AgentQuestions(
                 Optional.of(logons(config, clock)),
-                isSessionHost ? Optional.of(ApplicationAnswers.of(System.getenv())) : Optional.empty(),
+                isSessionHost(config) ? Optional.of(ApplicationAnswers.of(System.getenv())) : Optional.empty(),
                 config.source() instanceof AgentConfig.Source.Xrdp
                                 && config.door().isPresent()
                         ? Optional.of(Shadows.ofThisMachine(clock))
                         : Optional.empty(),
-                Optional.of(HostChecks.ofThisMachine(config, sessions, verifier(config), clock)));
+                Optional.of(HostChecks.ofThisMachine(config, sessions, verifier(config), clock)),
+                session -> {},
+                slices);
     }
 
     private static LogonAnswers logons(AgentConfig config, BootClock clock) {

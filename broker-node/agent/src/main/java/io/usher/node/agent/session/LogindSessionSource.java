@@ -31,7 +31,17 @@ public final class LogindSessionSource implements SessionSource {
     private static final int MAXIMUM_OUTPUT_BYTES = 4 << 20;
     private static final Pattern X_DISPLAY = Pattern.compile(":(\\d{1,6})(\\.\\d+)?");
     private static final List<String> PROPERTIES = List.of(
-            "Id", "Name", "Class", "State", "Seat", "TTY", "Display", "RemoteHost", "IdleHint", "TimestampMonotonic");
+            "Id",
+            "Name",
+            "Class",
+            "State",
+            "Seat",
+            "TTY",
+            "Display",
+            "RemoteHost",
+            "IdleHint",
+            "TimestampMonotonic",
+            "Leader");
 
     private final String loginctl;
     private final BootClock clock;
@@ -39,6 +49,7 @@ public final class LogindSessionSource implements SessionSource {
     private final DetachedDisplays xrdp;
     private final BoundedCommand runner = new BoundedCommand(TIME_LIMIT, MAXIMUM_OUTPUT_BYTES);
     private final DesktopMessages desktops = new DesktopMessages();
+    private volatile Map<String, Long> leaders = Map.of();
 
     /** Creates a source for the machine that this process runs on. */
     public LogindSessionSource(BootClock clock) {
@@ -65,13 +76,31 @@ public final class LogindSessionSource implements SessionSource {
                 logons.stream().anyMatch(logon -> logon.display().isPresent())
                         ? xrdp.byOwner()
                         : ImmutableMultimap.of();
+        Map<String, Long> found = new HashMap<>();
         for (Logon logon : logons) {
             if (!logon.value("State").equals("closing")) {
                 sessions.add(observed(logon, Set.copyOf(detached.get(logon.value("Name")))));
+                if (logon.value("Leader").matches("\\d{1,10}")) {
+                    found.put(logon.key(), Long.valueOf(logon.value("Leader")));
+                }
             }
         }
+        leaders = Map.copyOf(found);
         sessions.sort(Comparator.comparing(ObservedSession::key));
         return sessions;
+    }
+
+    @Override
+    public Map<String, Long> leaders() {
+        return leaders;
+    }
+
+    /** Returns logind's ids of the sessions that have not ended, of any class. */
+    public List<String> openIds() throws SessionSourceException {
+        return all().stream()
+                .filter(logon -> !logon.value("State").equals("closing"))
+                .map(logon -> logon.value("Id"))
+                .toList();
     }
 
     /** xrdp does not tell logind when a client leaves. */
@@ -129,6 +158,12 @@ public final class LogindSessionSource implements SessionSource {
 
     /** Returns the sessions of users, without those of greeters, lock screens and services. */
     private List<Logon> logons() throws SessionSourceException {
+        return all().stream()
+                .filter(logon -> logon.value("Class").startsWith("user"))
+                .toList();
+    }
+
+    private List<Logon> all() throws SessionSourceException {
         List<String> ids = runner.run(List.of(loginctl, "list-sessions", "--no-legend", "--no-pager"))
                 .lines()
                 .filter(line -> !line.isBlank())
@@ -144,10 +179,7 @@ public final class LogindSessionSource implements SessionSource {
         command.addAll(ids);
         List<Logon> logons = new ArrayList<>();
         for (String block : runner.run(command).split("\n\\s*\n", -1)) {
-            Logon logon = Logon.parse(block);
-            if (logon.value("Class").startsWith("user")) {
-                logons.add(logon);
-            }
+            logons.add(Logon.parse(block));
         }
         return List.copyOf(logons);
     }

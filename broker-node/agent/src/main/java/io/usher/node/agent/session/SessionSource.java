@@ -44,6 +44,14 @@ public interface SessionSource {
         return Map.of();
     }
 
+    /**
+     * Returns the process that has opened each session with PAM, by key, as of the last observation. Includes sessions
+     * that still run although they are no longer listed. Empty if the source does not know. Does not block.
+     */
+    default Map<String, Long> leaders() {
+        return Map.of();
+    }
+
     /** Returns the state of xrdp as of the last observation. Does not block. */
     default XrdpStatus xrdp() {
         return XrdpStatus.NONE;

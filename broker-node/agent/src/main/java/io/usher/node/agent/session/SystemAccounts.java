@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  *
  * @param self the agent's directory in /proc
  */
-record SystemAccounts(Path etc, Path self) {
+public record SystemAccounts(Path etc, Path self) {
     private static final Pattern UID_MIN = Pattern.compile("^\\s*UID_MIN\\s+(\\d{1,10})\\s*$", Pattern.MULTILINE);
     private static final Pattern ACCOUNT = Pattern.compile("^([^:\n]+):[^:\n]*:(\\d{1,10}):", Pattern.MULTILINE);
     private static final long DEFAULT_UID_MIN = 1_000;
@@ -26,7 +26,7 @@ record SystemAccounts(Path etc, Path self) {
     }
 
     /** An account named xrdp counts even if it was created with an ordinary user id. */
-    Set<Long> uids() throws IOException {
+    public Set<Long> uids() throws IOException {
         Matcher configured = UID_MIN.matcher(read("login.defs"));
         long firstUser = configured.find() ? Long.parseLong(configured.group(1)) : DEFAULT_UID_MIN;
         long ownUid = Integer.toUnsignedLong((Integer) Files.getAttribute(self, "unix:uid"));

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +60,7 @@ public final class XrdpSessionSource implements SessionSource {
     private volatile Optional<Look> latest = Optional.empty();
 
     private volatile XrdpStatus status = XrdpStatus.NONE;
+    private volatile Map<String, Long> leaders = Map.of();
 
     /** Creates a source for the machine, or the namespaces, that this process runs in. */
     public XrdpSessionSource(BootClock clock) {
@@ -123,6 +125,9 @@ public final class XrdpSessionSource implements SessionSource {
     /** Returns the displays of the abandoned desktops by key, and ends those that are due. */
     private Map<String, Integer> handleAbandoned(List<Desktop> desktops, XrdpProcesses roles) throws IOException {
         List<Desktop> found = abandoned.find(roles, desktops);
+        leaders = Stream.concat(desktops.stream(), found.stream())
+                .collect(Collectors.toMap(
+                        Desktop::key, desktop -> desktop.server().parent(), (first, same) -> first));
         Map<String, Integer> displays =
                 found.stream().collect(Collectors.toMap(Desktop::key, Desktop::display, (first, same) -> first));
         if (!status.orphans().keySet().containsAll(displays.keySet())) {
@@ -141,6 +146,11 @@ public final class XrdpSessionSource implements SessionSource {
     @Override
     public XrdpStatus xrdp() {
         return status;
+    }
+
+    @Override
+    public Map<String, Long> leaders() {
+        return leaders;
     }
 
     @Override

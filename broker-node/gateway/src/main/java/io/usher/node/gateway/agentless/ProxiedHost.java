@@ -114,7 +114,8 @@ final class ProxiedHost implements AutoCloseable {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.of(checks(surroundings.clock())),
-                                portalLogons::add)),
+                                portalLogons::add,
+                                Optional.empty())),
                 surroundings.threads());
         this.router = new HostRouter(
                 unresolved(listed), new HostAdmission(agent, sessions, identity, portalLogons::remove), TIMEOUT);

@@ -37,6 +37,10 @@ public final class HostLeaveCommand extends LeaveCommand {
         steps.addAll(new PrintQueue(folders(), programs()).remove());
         steps.add(new XrdpFiles(folders(), programs()).moveBack());
         steps.add(XrdpPamFile.of(folders()).removeRule());
+        SetupStep limits = new LiftedLimits(folders().root(), programs());
+        if (!limits.isDone()) {
+            steps.add(limits);
+        }
         // The entry in the site is that of the original.
         if (!new ClonedHost(folders()).isClone()) {
             steps.add(new RemovedHost(folders()));

@@ -87,6 +87,9 @@ public final class SettingColumns<T extends Message> {
         if (value instanceof String text) {
             return key.isReference() ? Wording.id(text) : IconText.readable(text);
         }
-        return value.equals(0) && !declared.getZero().isEmpty() ? "none" : value.toString();
+        if (!value.equals(0) || declared.getZero().isEmpty()) {
+            return value.toString();
+        }
+        return declared.getZero().equals("automatic") ? "automatic" : "none";
     }
 }
