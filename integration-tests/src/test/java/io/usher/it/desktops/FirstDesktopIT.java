@@ -22,6 +22,7 @@ import org.junit.platform.suite.api.Suite;
     SiteSecurityStories.class,
     SoundStories.class,
     TabStories.class,
+    UserLimitStories.class,
     VirtualIpStories.class,
     XrdpStories.class,
 })
