@@ -54,6 +54,9 @@ final class HostUsageCalls {
                 return CompletableFuture.completedFuture(response);
             }
             return ask(call, brokers, command.host(), question).thenApply(answer -> {
+                if (!AgentSearch.isFinal(answer)) {
+                    throw LogonGrpc.unavailable("host " + command.host(), answer.getFailure());
+                }
                 if (answer.getOutcome() != Answer.Outcome.OUTCOME_DONE) {
                     throw ApiException.of(
                             ErrorReason.ERROR_REASON_CANNOT_END_JOBS,
@@ -65,7 +68,6 @@ final class HostUsageCalls {
         });
     }
 
-    /** Fails if the agent may answer later; an answer with a failure is final. */
     private static CompletionStage<Answer> ask(Call call, List<BrokerAgents> brokers, HostId id, Question question) {
         return call.read(Freshness.LINEARIZABLE, view -> view.host(id)).thenCompose(found -> {
             Host host = found.value()
@@ -76,12 +78,7 @@ final class HostUsageCalls {
                 return CompletableFuture.completedFuture(OpenQuestions.failure(
                         Answer.Outcome.OUTCOME_IMPOSSIBLE, isAgentless ? "it has no agent" : "it is not up"));
             }
-            return AgentSearch.ask(brokers, id, question, call.deadline()).thenApply(answer -> {
-                if (!AgentSearch.isFinal(answer)) {
-                    throw LogonGrpc.unavailable("host " + id, answer.getFailure());
-                }
-                return answer;
-            });
+            return AgentSearch.ask(brokers, id, question, call.deadline());
         });
     }
 }
