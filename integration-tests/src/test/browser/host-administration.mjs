@@ -1,4 +1,4 @@
-// The console's forms decide who gets a real host: ConsoleStories and AvailabilityStories.
+// The console's forms decide who gets a real host: ConsoleStories, AvailabilityStories and UserLimitStories.
 import { editResource, field, fill } from "./administration-steps.mjs";
 import { act, confirm, visit } from "./console-steps.mjs";
 import { awaitTerminal, labPage, open, openConsole, signIn, withPage } from "./installed-site.mjs";
@@ -63,4 +63,19 @@ async function addToTheWrongPoolAndMove(admin) {
   await confirm(admin, "Move");
 }
 
-await withPage({ reserveHostAndLicence, addToTheWrongPoolAndMove }[story]);
+async function endJobs(admin) {
+  const [user] = rest;
+  await openConsole(admin, portal);
+  await visit(admin, "Hosts");
+  await admin.getByRole("link", { name: "h1", exact: true }).click();
+  const usage = admin.getByRole("table", { name: "CPU and memory by user" });
+  await usage.getByRole("row", { name: new RegExp(`${user}.* s-\\d+.* MiB.*Xorg`) }).waitFor();
+  const jobs = usage.getByRole("row", { name: new RegExp(`${user}.*Detached jobs`) });
+  await jobs.waitFor();
+  await admin.screenshot({ path: "target/pictures/console-host-usage.png", fullPage: true });
+  await jobs.getByRole("button", { name: "End jobs" }).click();
+  await confirm(admin, "End jobs");
+  await jobs.waitFor({ state: "hidden" });
+}
+
+await withPage({ reserveHostAndLicence, addToTheWrongPoolAndMove, endJobs }[story]);

@@ -76,6 +76,18 @@ class UserLimitStories {
     }
 
     @Test
+    void theHelpDeskEndsAJobOnTheHostsPage() throws IOException {
+        OpenSession open = OpenSession.start(site);
+        LabUser user = open.user();
+        openLogin(user, "setsid --fork sleep 1001");
+
+        site.runInBrowser("host-administration.mjs", "endJobs", site.portal(0), user.name());
+
+        assertThat(commands(user)).doesNotContain("sleep 1001");
+        open.assertRunning();
+    }
+
+    @Test
     void aResetEndsEverythingOfTheSession() throws IOException {
         LabUser user = site.newUser();
         String session = openDesktop(user);
@@ -92,7 +104,7 @@ class UserLimitStories {
         LabUser user = site.newUser();
         String session = openDesktop(user);
         startJobs(user, "nohup sh loop &\n" + JOBS);
-        site.host().type("systemd-run --collect -p PAMName=login -p User=" + user.name() + " sleep 2000");
+        openLogin(user, "sleep 2000");
         until("the other login is open", LIMIT, () -> site.usher("host top h1").contains("other logins"));
 
         order("reset", session);
@@ -138,6 +150,11 @@ class UserLimitStories {
         }
         client.close();
         return assignment.getSession().replace("sessions/", "");
+    }
+
+    /** Runs a command in a session of logind, as SSH would. */
+    private void openLogin(LabUser user, String command) {
+        site.host().type("systemd-run --collect -p PAMName=login -p User=" + user.name() + " " + command);
     }
 
     private void startJobs(LabUser user, String script) throws IOException {
