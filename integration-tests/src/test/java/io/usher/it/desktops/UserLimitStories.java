@@ -1,7 +1,7 @@
 package io.usher.it.desktops;
 
-import static io.usher.it.desktops.InstalledSite.LIMIT;
 import static io.usher.it.cluster.Waiting.until;
+import static io.usher.it.desktops.InstalledSite.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.it.fixture.Stories;

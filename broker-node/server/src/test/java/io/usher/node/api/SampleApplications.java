@@ -16,6 +16,7 @@ import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectResponse.Question;
 import io.usher.proto.v1.HostCheckResult;
 import io.usher.proto.v1.HostCheckResult.Step.Result;
+import io.usher.proto.v1.HostUsage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -111,8 +112,30 @@ public final class SampleApplications implements BrokerAgents {
         Answer answer = Answer.newBuilder()
                 .setOutcome(Answer.Outcome.OUTCOME_DONE)
                 .setHostCheck(result)
+                .setUsage(usage())
                 .build();
         return CompletableFuture.completedFuture(Optional.of(answer)
-                .filter(found -> question.hasCheckHost() && host.value().equals("h1")));
+                .filter(found -> question.hasCheckHost() || question.hasUsage() || question.hasEndJobs())
+                .filter(found -> host.value().equals("h1")));
+    }
+
+    private static HostUsage.Builder usage() {
+        HostUsage.Builder usage = HostUsage.newBuilder();
+        usage.addEntriesBuilder()
+                .setUser("bob")
+                .setKind(HostUsage.Entry.Kind.KIND_JOBS)
+                .setCpuPermille(497)
+                .setMemoryBytes(5_000_000_000L)
+                .setProcessCount(3)
+                .addAllPrograms(List.of("python3", "tmux: server"));
+        usage.addEntriesBuilder()
+                .setUser("alice")
+                .setKind(HostUsage.Entry.Kind.KIND_SESSION)
+                .setSession("sessions/s-25-0")
+                .setCpuPermille(12)
+                .setMemoryBytes(700_000_000)
+                .setProcessCount(41)
+                .addAllPrograms(List.of("firefox-esr", "Xorg", "xfdesktop"));
+        return usage;
     }
 }

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Writes a pool's quota as drop-ins of systemd, so that it holds from the first moment of any login, and while the agent
- * is away. They are in /run, and so never become part of a template.
+ * Writes a pool's quota as drop-ins of systemd, so that it holds from the first moment of any login, and while the
+ * agent is away. They are in /run, and so never become part of a template.
  */
 record QuotaFiles(ControlGroups groups) {
     /** Right after systemd's own defaults, so that an administrator's drop-ins win. */
@@ -51,7 +51,7 @@ record QuotaFiles(ControlGroups groups) {
 
     private Map<Path, String> wanted(UserQuota quota, LoadSample host) throws IOException {
         Map<Path, String> files = new HashMap<>();
-        // By default systemd stops a whole unit when the kernel kills one of its programs, and the session bus has many.
+        // By default systemd stops a whole unit when the kernel kills one of its programs, even the session bus.
         files.put(systemd().resolve("user.conf.d").resolve(NAME), "[Manager]\nDefaultOOMPolicy=continue\n");
         files.put(dropIn("session-.scope"), "[Scope]\nOOMPolicy=continue\n");
         OomScores.SESSION_HOSTS.forEach(unit -> files.put(dropIn(unit), "[Service]\nOOMPolicy=continue\n"));

@@ -62,8 +62,9 @@ final class UsageMeter {
 
     /** What logins share counts for the session among them. */
     private static Entry row(String user, List<Login> owners, Map<String, String> sessions) {
-        Entry.Builder row =
-                Entry.newBuilder().setUser(user).setKind(owners.isEmpty() ? Entry.Kind.KIND_JOBS : Entry.Kind.KIND_LOGINS);
+        Entry.Builder row = Entry.newBuilder()
+                .setUser(user)
+                .setKind(owners.isEmpty() ? Entry.Kind.KIND_JOBS : Entry.Kind.KIND_LOGINS);
         owners.stream()
                 .map(login -> sessions.getOrDefault(login.id(), ""))
                 .filter(session -> !session.isEmpty())

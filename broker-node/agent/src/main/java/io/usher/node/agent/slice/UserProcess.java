@@ -66,8 +66,8 @@ record UserProcess(Path directory, long pid, String name, long startTicks, boole
     }
 
     /**
-     * Whether its user wants it to outlive the desktop. Closing a terminal hangs up on its programs, so one that is left
-     * from a terminal was detached, as with setsid or tmux. Elsewhere it takes nohup.
+     * Whether its user wants it to outlive the desktop. Closing a terminal hangs up on its programs, so one that is
+     * left from a terminal was detached, as with setsid or tmux. Elsewhere it takes nohup.
      */
     boolean isDetached() {
         return IGNORES_SIGHUP.matcher(status()).find()
