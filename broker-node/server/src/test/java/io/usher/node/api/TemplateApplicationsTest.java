@@ -11,8 +11,6 @@ import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.usher.core.command.CreateResource;
-import io.usher.core.model.pool.PoolId;
-import io.usher.core.model.power.Machine;
 import io.usher.core.model.resource.ResourceId;
 import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.model.resource.ResourceSettings;
@@ -28,6 +26,7 @@ import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.CheckApplicationRequest;
 import io.usher.proto.v1.ConnectRequest.InventoryEntry;
+import io.usher.proto.v1.ConnectRequest.OpenResources;
 import io.usher.proto.v1.ConnectResponse.MessageCase;
 import io.usher.proto.v1.Dedication;
 import io.usher.proto.v1.GetApplicationIconRequest;
@@ -59,7 +58,7 @@ class TemplateApplicationsTest {
 
     private final ApiFixture api = new ApiFixture().furnish();
     private final List<Runnable> closers = new ArrayList<>();
-    private TemplatePool pool;
+    private final TemplatePool pool = new TemplatePool(api);
     private long epoch = 1;
 
     @TempDir
@@ -244,7 +243,7 @@ class TemplateApplicationsTest {
     }
 
     private Broker begin(Pool.Builder settings) throws IOException {
-        pool = new TemplatePool(api, settings);
+        pool.create(settings);
         pool.use("kvm:v1");
         Broker broker = broker("b1");
         api.causes = new MissingApplications(broker.catalogs());
@@ -255,11 +254,7 @@ class TemplateApplicationsTest {
         TemplateCatalogs catalogs = new TemplateCatalogs(folder.resolve(disk), Runnable::run);
         catalogs.load();
         List<CatalogKeeper.OtherBroker> links = Stream.of(others)
-                .<CatalogKeeper.OtherBroker>map(other -> request -> other.catalogs()
-                        .whole(
-                                new PoolId(request.getPool()),
-                                new Machine(request.getTemplate()),
-                                request.getKnownRevision()))
+                .<CatalogKeeper.OtherBroker>map(other -> other.catalogs()::whole)
                 .toList();
         String name = InProcessServerBuilder.generateName();
         Server server = InProcessServerBuilder.forName(name)
@@ -308,7 +303,7 @@ class TemplateApplicationsTest {
                 agent.last(MessageCase.REDEEM_RESULT).getRedeemResult().getLaunch().getFailureCause();
         InventoryEntry.Builder entry =
                 FakeAgent.entry("10", assignment.getSession(), InventoryEntry.State.STATE_ACTIVE).toBuilder();
-        entry.getOpenResourcesBuilder();
+        entry.setOpenResources(OpenResources.getDefaultInstance());
         entry.getFailedLaunchBuilder()
                 .setFence(assignment.getFence())
                 .setResource("resources/" + resource)

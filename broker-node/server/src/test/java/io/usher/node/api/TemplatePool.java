@@ -53,8 +53,11 @@ final class TemplatePool implements BrokerAgents {
     /** Runs before a question is answered. */
     Consumer<ApplicationQuestion> onQuestion = _ -> {};
 
-    TemplatePool(ApiFixture api, Pool.Builder settings) {
+    TemplatePool(ApiFixture api) {
         this.api = api;
+    }
+
+    void create(Pool.Builder settings) {
         api.pools()
                 .createPool(CreatePoolRequest.newBuilder()
                         .setPoolId(ID.value())

@@ -2,6 +2,8 @@ package io.usher.node.api.application;
 
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostIncarnation;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.agent.BrokerAgents;
@@ -10,8 +12,7 @@ import io.usher.node.api.call.Calls;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
-import io.usher.proto.internal.v1.GetTemplateCatalogRequest;
-import io.usher.proto.internal.v1.StoredCatalog;
+import io.usher.proto.v1.StoredCatalog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,7 +39,7 @@ public final class CatalogKeeper {
     @FunctionalInterface
     public interface OtherBroker {
         /** Empty if it has no newer catalog, or does not answer. */
-        CompletionStage<Optional<StoredCatalog>> catalog(GetTemplateCatalogRequest request);
+        CompletionStage<Optional<StoredCatalog>> catalog(PoolId pool, Machine template, long knownRevision);
     }
 
     /** The latest attempt for a catalog, and when it is to be repeated. */
@@ -168,14 +169,10 @@ public final class CatalogKeeper {
 
     private boolean copy(Key key) throws ExecutionException, InterruptedException, IOException {
         for (OtherBroker other : others.get()) {
-            GetTemplateCatalogRequest request = GetTemplateCatalogRequest.newBuilder()
-                    .setPool(key.pool().value())
-                    .setTemplate(key.template().value())
-                    .setKnownRevision(
-                            catalogs.find(key).map(TemplateCatalog::revision).orElse(0L))
-                    .build();
-            Optional<StoredCatalog> newer =
-                    other.catalog(request).toCompletableFuture().get();
+            long known = catalogs.find(key).map(TemplateCatalog::revision).orElse(0L);
+            Optional<StoredCatalog> newer = other.catalog(key.pool(), key.template(), known)
+                    .toCompletableFuture()
+                    .get();
             if (newer.isPresent()) {
                 catalogs.put(newer.get());
             }

@@ -2,10 +2,10 @@ package io.usher.node.api.application;
 
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.power.Machine;
-import io.usher.proto.internal.v1.StoredCatalog;
 import io.usher.proto.v1.ApplicationAnswer;
 import io.usher.proto.v1.ApplicationAnswer.Entry;
 import io.usher.proto.v1.ApplicationQuestion;
+import io.usher.proto.v1.StoredCatalog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

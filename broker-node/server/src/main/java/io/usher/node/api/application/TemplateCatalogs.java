@@ -10,7 +10,7 @@ import io.usher.core.model.power.TemplateVersion;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.application.TemplateCatalog.Key;
 import io.usher.node.files.AtomicFile;
-import io.usher.proto.internal.v1.StoredCatalog;
+import io.usher.proto.v1.StoredCatalog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
