@@ -30,7 +30,9 @@ class DefaultDesktopStories {
     @Test
     void aHomeFolderThatRootCannotCreateIsMissing() throws IOException {
         // The lab has no NFS. To root, a read-only file system gives the same answer as an export that squashes root.
-        site.host().type("mount --mkdir -t tmpfs -o ro,mode=755 homes /srv/homes");
+        site.host().type("mount --mkdir -t tmpfs -o mode=755 homes /srv/homes");
+        // On a lab machine, new mounts do not reach running services.
+        site.host().type("systemctl restart usher-agent && mount -o remount,ro /srv/homes");
         site.host().type("pam-auth-update --enable mkhomedir");
         site.afterStory(() -> site.host().type("umount --lazy /srv/homes && pam-auth-update --disable mkhomedir"));
         LabUser user = site.newUser();
