@@ -53,7 +53,7 @@ def adapt_xfce(variables: dict[str, str]) -> dict[str, str]:
             adapt_panels(default, overrides / _DEFAULT_PANELS, hidden)
         if own_panels.exists():
             adapt_panels(own_panels, own_panels, hidden)
-    except (OSError, ElementTree.ParseError) as error:
+    except (OSError, ValueError, ElementTree.ParseError) as error:
         logging.warning("the desktop may show entries that do not work: %s", error)
     return {"XDG_DATA_DIRS": f"{overrides}:{data}", "XDG_CONFIG_DIRS": f"{overrides}:{configuration}"}
 
