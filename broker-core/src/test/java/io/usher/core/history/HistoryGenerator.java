@@ -2,7 +2,6 @@ package io.usher.core.history;
 
 import io.usher.core.command.Command;
 import io.usher.core.command.DisconnectSession;
-import io.usher.core.command.EndJobs;
 import io.usher.core.command.EndSession;
 import io.usher.core.command.ExpireLeases;
 import io.usher.core.command.ReviewScaling;
@@ -154,7 +153,6 @@ public final class HistoryGenerator {
         add(3, view -> GatewayCommands.next(chance));
         add(3, view -> new SignInCommands(chance).next());
         add(1, view -> new SignInCommands(chance).recordLogon(view));
-        add(1, view -> new EndJobs(chance.oneOf(Names.HOSTS), chance.oneOf(Names.USERS)));
     }
 
     private void folders(FilterCommands filters) {

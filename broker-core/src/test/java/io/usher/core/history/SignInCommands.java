@@ -3,6 +3,7 @@ package io.usher.core.history;
 import io.usher.core.command.Command;
 import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.DeleteSignIn;
+import io.usher.core.command.EndJobs;
 import io.usher.core.command.RecordLogon;
 import io.usher.core.command.RecordShadow;
 import io.usher.core.command.RecordSignInFailures;
@@ -10,6 +11,7 @@ import io.usher.core.command.SignOutUser;
 import io.usher.core.command.UnlockSignIn;
 import io.usher.core.command.UpdateSignIn;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.ProviderAccount;
 import io.usher.core.model.security.ShadowOutcome;
 import io.usher.core.model.security.SignInClaims;
@@ -33,13 +35,17 @@ final class SignInCommands {
     }
 
     Command recordLogon(BrokerView view) {
-        SessionId session = view.sessionsOn(chance.oneOf(Names.HOSTS)).stream()
+        HostId host = chance.oneOf(Names.HOSTS);
+        SessionId session = view.sessionsOn(host).stream()
                 .map(Session::id)
                 .findFirst()
                 .orElse(new SessionId(new LogPosition(1, 0)));
+        if (chance.percent(50)) {
+            return new RecordLogon(session, "cn:m1", chance.percent(50));
+        }
         return chance.percent(50)
-                ? new RecordLogon(session, "cn:m1", chance.percent(50))
-                : new RecordShadow(session, "user:helga", chance.percent(50), ShadowOutcome.ACCEPTED);
+                ? new RecordShadow(session, "user:helga", true, ShadowOutcome.ACCEPTED)
+                : new EndJobs(host, new UserName("anna"));
     }
 
     Command next() {
