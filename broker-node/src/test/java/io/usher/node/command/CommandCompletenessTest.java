@@ -256,11 +256,7 @@ class CommandCompletenessTest {
         send("ca rotate --force --yes --wait 1ms", StartRotation.class);
         send("ca rotate --skip-waiting --yes", SkipRenewals.class);
         send("apply -f src/test/resources/io/usher/node/command/one-folder.yaml", ChangeSettings.class);
-        send("host start h1", ControlHostPower.class);
-        send("pool resume office", ResumePool.class);
-        send("host end-jobs h1 --user alice --yes", EndJobs.class);
-        send("host move h1 --pool office --yes", MoveHost.class);
-        send("host remove h1 --yes", RemoveHost.class);
+        sendForMachines();
         send("cluster set-time --yes", SetLogTime.class);
         send("resource delete desk --yes", DeleteResource.class);
         send("pool delete office --yes", DeletePool.class);
@@ -276,6 +272,14 @@ class CommandCompletenessTest {
                 .allSatisfy((command, sender) -> assertThat(throughTheLog(command))
                         .as("as sent by %s", sender)
                         .isEqualTo(command));
+    }
+
+    private void sendForMachines() {
+        send("host start h1", ControlHostPower.class);
+        send("pool resume office", ResumePool.class);
+        send("host end-jobs h1 --user alice --yes", EndJobs.class);
+        send("host move h1 --pool office --yes", MoveHost.class);
+        send("host remove h1 --yes", RemoveHost.class);
     }
 
     private void sendForCertificates(Path folder) {

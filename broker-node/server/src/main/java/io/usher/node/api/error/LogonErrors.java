@@ -15,37 +15,26 @@ final class LogonErrors {
     static Map<String, Row> rows() {
         return Map.of(
                 "BROWSER_REQUIRED",
-                row(
-                        Code.FAILED_PRECONDITION,
-                        "resource {resource} or its pool blocks transfers; open it in a browser, at the portal"),
+                unmet("resource {resource} or its pool blocks transfers; open it in a browser, at the portal"),
                 "AGENT_UNAVAILABLE",
                 new Row(
                         Code.UNAVAILABLE,
                         "{asked} cannot answer at present: {detail}; try again",
                         Optional.of(Duration.ofMillis(250))),
                 "NO_HOST_CHECKS_PASSWORDS",
-                row(
-                        Code.FAILED_PRECONDITION,
+                unmet(
                         "no host of this site checks passwords; that needs a host that is up, with a current agent that"
                                 + " runs as root, has logon.check-passwords on, and finds its logon.pam-service"),
                 "HOST_PREPARES_NO_LOGONS",
-                row(
-                        Code.FAILED_PRECONDITION,
-                        "host {host} cannot prepare logons: {detail}; correct that on the host, or use an RDP client"),
+                unmet("host {host} cannot prepare logons: {detail}; correct that on the host, or use an RDP client"),
                 "HOST_TLS_TOO_OLD",
-                row(Code.FAILED_PRECONDITION, "host {host} offers only TLS 1.0 or 1.1; enable TLS 1.2 on it"),
+                unmet("host {host} offers only TLS 1.0 or 1.1; enable TLS 1.2 on it"),
                 "ACCOUNT_LOCKED",
-                row(
-                        Code.FAILED_PRECONDITION,
-                        "the account on host {host} is locked or has expired; ask an administrator to unlock it"),
+                unmet("the account on host {host} is locked or has expired; ask an administrator to unlock it"),
                 "CANNOT_SHADOW",
-                row(
-                        Code.FAILED_PRECONDITION,
-                        "session {session} cannot be shown: {detail}; fix the cause and try again"),
+                unmet("session {session} cannot be shown: {detail}; fix the cause and try again"),
                 "CANNOT_END_JOBS",
-                row(
-                        Code.FAILED_PRECONDITION,
-                        "no jobs were ended on host {host}: {detail}; see 'usher host top {host}'"),
+                unmet("no jobs were ended on host {host}: {detail}; see 'usher host top {host}'"),
                 "SIGN_IN_REQUIRED",
                 row(
                         Code.PERMISSION_DENIED,
@@ -55,6 +44,10 @@ final class LogonErrors {
                         Code.DEADLINE_EXCEEDED,
                         "a host has not checked the password in time, and the attempt may have counted; try again"
                                 + " later, and check the directory service of the hosts"));
+    }
+
+    private static Row unmet(String message) {
+        return row(Code.FAILED_PRECONDITION, message);
     }
 
     private static Row row(Code code, String message) {
