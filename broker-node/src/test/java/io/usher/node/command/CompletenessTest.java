@@ -154,6 +154,8 @@ class CompletenessTest {
             "host enable h",
             "host disable h",
             "host move h --pool p --yes",
+            "host top h1",
+            "host end-jobs h1 --user alice --yes",
             "host remove h --yes",
             "session list",
             "session get s",
