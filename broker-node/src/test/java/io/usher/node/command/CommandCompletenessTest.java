@@ -94,6 +94,7 @@ import io.usher.node.api.SessionGrpc;
 import io.usher.node.api.SettingsGrpc;
 import io.usher.node.api.SiteGrpc;
 import io.usher.node.api.access.Authorization;
+import io.usher.node.api.agent.HostHealthGrpc;
 import io.usher.node.api.call.ApiSettings;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;
@@ -196,6 +197,7 @@ class CommandCompletenessTest {
                         new SettingsGrpc(
                                 calls, SampleConfig.service(calls, broker).updates()),
                         new HostGrpc(calls, watches),
+                        new HostHealthGrpc(calls, List::of),
                         new HostIdentityGrpc(calls),
                         new SessionGrpc(calls, tickets, watches),
                         new ActionGrpc(calls),
@@ -277,7 +279,7 @@ class CommandCompletenessTest {
     private void sendForMachines() {
         send("host start h1", ControlHostPower.class);
         send("pool resume office", ResumePool.class);
-        send("host end-jobs h1 --user alice --yes", EndJobs.class);
+        send("host end-jobs h9 --user alice --yes", EndJobs.class);
         send("host move h1 --pool office --yes", MoveHost.class);
         send("host remove h1 --yes", RemoveHost.class);
     }
