@@ -62,10 +62,10 @@ record HealthCommands(Chance chance) {
         HostFindings findings = chance.percent(30) && view.featureLevel().covers(FeatureLevel.HOME_FOLDERS)
                 ? new HostFindings(Optional.of(chance.oneOf(List.of(HomeLocation.values()))), chance.percent(20))
                 : HostFindings.NONE;
-        List<SessionId> crashed = logons.stream()
-                .filter(logon -> logon.outcome() == LogonOutcome.SUCCEEDED)
-                .filter(any -> view.featureLevel().covers(FeatureLevel.CRASHED_SESSIONS))
-                .map(LogonResult::session)
+        List<SessionId> crashed = view.sessions().stream()
+                .filter(any -> inventory.epoch() % 2 == 0 && view.featureLevel().covers(FeatureLevel.CRASHED_SESSIONS))
+                .map(session -> session.id())
+                .limit(HealthReport.MAX_CRASHED)
                 .toList();
         return inventory.with(new HealthReport(problems, logons, findings, crashed));
     }
