@@ -97,6 +97,7 @@ fi
 /usr/bin/usher
 /usr/lib/usher
 /usr/lib/systemd/system/usher-*.service
+/usr/libexec/usher
 /usr/share/bash-completion/completions/usher
 /usr/share/zsh/site-functions/_usher
 /usr/share/usher

@@ -81,9 +81,12 @@ class PackageIT {
     void bringsTheSessionHelperForEveryUser() throws Exception {
         Path session = tree.resolve("usr/lib/usher/lib/session");
 
-        assertThat(run("find", session.toString(), "-type", "f", "-perm", "755", "-printf", "%P\\n")
+        assertThat(run("find", "-L", session.toString(), "-type", "f", "-perm", "755", "-printf", "%P\\n")
                         .lines())
                 .containsExactlyInAnyOrder("usher-session", "show-message", "share-screen");
+        assertThat(session.resolve("usher-session").toRealPath())
+                .as("where SELinux allows an entry point")
+                .startsWith(tree.toRealPath().resolve("usr/libexec"));
         assertThat(run("find", session.toString(), "-perm", "644", "-printf", "%P\\n")
                         .lines())
                 .contains("__main__.py", "usher_session/session.py", "tint2rc", "themes/Usher/openbox-3/themerc");

@@ -78,6 +78,7 @@ class SealTest {
         assertThat(root.resolve("etc/usher/sealed")).exists();
         assertThat(machine.changes())
                 .contains("disable --now usher-agent.service", "stop systemd-random-seed.service")
+                .contains("enable xrdp.service")
                 .endsWith("enable usher-first-boot.service", "poweroff --no-block");
     }
 

@@ -83,6 +83,7 @@ public final class HostJoinCommand extends JoinCommand {
         List<SetupStep> steps = new ArrayList<>(xrdp.correctKeys());
         // Before xrdp restarts: a session manager that has only just started would end on the signal to reload.
         steps.addAll(SesmanFiles.of(folders, programs).install());
+        steps.addAll(EnabledXrdp.ifNeeded(folders, programs));
         steps.add(xrdp.moveAway());
         steps.addAll(xrdp.disableProxies());
         steps.addAll(xrdp.allowHelperChannel());

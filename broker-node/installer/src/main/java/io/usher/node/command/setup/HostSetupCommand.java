@@ -28,7 +28,7 @@ public final class HostSetupCommand extends SetupCommand {
     @Option(names = "--undo", description = "Restore xrdp's settings, so that sessions start without the helper.")
     private boolean undo;
 
-    @Option(names = "--for-package", hidden = true, description = "After an upgrade: change only xrdp's files.")
+    @Option(names = "--for-package", hidden = true, description = "After an upgrade: set up only xrdp.")
     private boolean isForPackage;
 
     @Override
@@ -58,6 +58,7 @@ public final class HostSetupCommand extends SetupCommand {
         steps.addAll(xrdp.disableProxies());
         steps.addAll(xrdp.allowHelperChannel());
         steps.add(XrdpPamFile.of(folders()).addRule());
+        steps.addAll(EnabledXrdp.ifNeeded(folders(), programs()));
         if (!isForPackage) {
             steps.add(printer.add());
         }
