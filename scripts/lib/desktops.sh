@@ -16,7 +16,7 @@ DESKTOP_TEST_TOOLS=(Xvnc systemd dbus-daemon dpkg-deb adduser curl findmnt setpr
 # The second browser.
 DESKTOP_TEST_TOOLS+=(firefox)
 # The machines that power drivers switch on and off, and the way to them.
-DESKTOP_TEST_TOOLS+=(systemd-nspawn libvirtd libvirt-daemon-driver-qemu virsh qemu-system-x86_64 qemu-img sshd)
+DESKTOP_TEST_TOOLS+=(systemd-nspawn libvirtd libvirt-daemon-driver-qemu virsh qemu-system-x86_64 qemu-img ovmf sshd)
 # A load balancer, and a browser that trusts the site.
 DESKTOP_TEST_TOOLS+=(haproxy certutil)
 # For scripts/lab-root.

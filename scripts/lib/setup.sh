@@ -142,7 +142,7 @@ has_tool() {
     fonts-dejavu-core) [[ -e /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ]] ;;
     systemd) [[ -x /lib/systemd/systemd ]] ;;
     postgresql) compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null ;;
-    samba-* | python3-* | libvirt-* | gss-ntlmssp)
+    samba-* | python3-* | libvirt-* | gss-ntlmssp | ovmf)
       dpkg-query --show --showformat '${db:Status-Status}' "$1" 2>/dev/null | grep -qx installed
       ;;
     *) command -v "$1" >/dev/null ;;

@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.it.cluster.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Debian server with sealed systemd-nspawn containers, a DHCP server, an LDAP directory and home folders, set up as
- * {@code templates.md} describes. Brokers reach it as the driver {@code nest}.
+ * The server box1 of {@code templates.md}, with a DHCP server, an LDAP directory and home folders. It runs the commands
+ * of that page, at first until the template is sealed.
  */
 final class ContainerHost {
     static final String MACHINES = "/var/lib/machines/";
+    static final String TEMPLATE = "debian-xfce";
     static final String HOMES = "/srv/homes/";
 
     /** While this file exists, a call that has created a machine does not return. */
@@ -41,8 +44,9 @@ final class ContainerHost {
             /usr/lib/usher/lib/power/nspawn || exit
             case $SSH_ORIGINAL_COMMAND in create*) while [ -e /root/hold ]; do sleep 0.1; done ;; esac
             END
-            chmod +x driver
-            mkdir -p .ssh
+            chmod +x driver /usr/sbin/debootstrap
+            echo $ADDRESS >address
+            mkdir -p .ssh /srv/homes
             echo "restrict,command=\\"/root/driver\\" $(cat power-key.pub)" >.ssh/authorized_keys
             systemctl restart systemd-networkd
             systemctl start ssh
@@ -81,67 +85,77 @@ final class ContainerHost {
             systemd-run --unit lab-slapd -p LimitNOFILE=1024 /usr/sbin/slapd -d 0 -f /root/ldap/slapd.conf -h ldaps:///
             """;
 
-    /** The container has the server's /usr, so that a copy is small. */
-    private static final String CREATE_TEMPLATE = """
-            root=/var/lib/machines/$TEMPLATE
-            mkdir -p $root/{usr/lib,var/lib,root,home} /etc/systemd/nspawn /srv/homes
+    /**
+     * Stands in for debootstrap, since the lab has no mirror. The container shares the server's /usr and its record of
+     * packages, so that a copy is small. It also gets what the page leaves to its reader, and a hook.
+     */
+    private static final String DEBOOTSTRAP = """
+            #!/bin/bash -e
+            root=${!#}
+            mkdir -p $root/{usr/lib,var/lib,root,home}
             cp -a /etc /bin /sbin /lib* $root
-            cp -a /var/{log,spool,run} $root/var
-            cp -a /var/lib/sss $root/var/lib
+            cp -a /var/{lock,log,spool,run} $root/var
+            cp -a /var/lib/{pam,ucf} $root/var/lib
             cp /usr/lib/os-release $root/usr/lib
-            cat >/etc/systemd/nspawn/$TEMPLATE.nspawn <<END
-            [Exec]
-            PrivateUsers=no
-            [Files]
-            BindReadOnly=/usr
-            Bind=/srv/homes:/home
-            [Network]
-            Bridge=br0
-            END
-            install -m 600 sssd.conf ldap/ca.pem $root/etc/sssd
+            { echo '[Files]'; printf 'Bind=%s\\n' /usr /var/lib/{apt,dpkg} /var/cache/{apt,debconf}; } \\
+              >>/etc/systemd/nspawn/${root##*/}.nspawn
             cd $root/etc
+            rm -rf systemd/system/{{multi-user,graphical}.target.wants,display-manager.service}
             systemd-id128 new >machine-id
-            printf '127.0.0.1 localhost\\n127.0.1.1 t1.school.example t1\\n%s ldap.school.example\\n' $ADDRESS >hosts
-            printf '[Match]\\nName=host0\\n[Network]\\nDHCP=ipv4\\nLinkLocalAddressing=no\\n[DHCPv4]\\nClientIdentifier=mac\\n' \\
-              >systemd/network/10-lab.network
+            printf '127.0.0.1 localhost\\n127.0.1.1 t1.school.example t1\\n%s ldap.school.example\\n' \\
+              "$(</root/address)" >hosts
+            cp /root/ldap/ca.pem ldap-ca.pem
             echo 'exec xterm -geometry 300x100+0+0 -bg white -fg black' >skel/.xsession
-            mkdir -p usher/first-boot.d
-            printf '#!/bin/sh\\nhostname --fqdn >/etc/seen-by-hook\\n' | install /dev/stdin usher/first-boot.d/note
-            rm -rf systemd/system/{multi-user.target.wants,display-manager.service}
-            mkdir -p systemd/system/{multi-user,network-online}.target.wants
-            ln -s /usr/lib/systemd/system/{systemd-networkd,xrdp,sssd}.service systemd/system/multi-user.target.wants
-            ln -sf /usr/lib/systemd/system/systemd-networkd-wait-online.service systemd/system/network-online.target.wants
-            systemctl start systemd-nspawn@$TEMPLATE
+            printf '#!/bin/sh\\nhostname --fqdn >/etc/seen-by-hook\\n' |
+              install -D /dev/stdin usher/first-boot.d/10-note.sh
             """;
 
+    /** All containers inherit this before cloud-init is in their /usr, so that none asks a metadata service. */
+    private static final String CONFINE_CLOUD_INIT = """
+            mkdir -p /etc/cloud/cloud.cfg.d
+            cat >/etc/cloud/cloud.cfg.d/99-lab.cfg <<END
+            datasource_list: [NoCloud]
+            datasource: {NoCloud: {meta-data: {instance-id: template, local-hostname: t1}, user-data: '#cloud-config'}}
+            # Netplan, which cloud images use, needs udev.
+            system_info: {network: {renderers: [networkd]}}
+            cloud_config_modules: []
+            cloud_final_modules: []
+            END
+            """;
+
+    private final InstalledMachines machines;
     private final LabServer server;
     private final LabUser user;
-    private final String page;
+    private final Deque<ManualCommand> page = new ArrayDeque<>(ManualCommand.onPage("templates.md"));
+
+    /** The container that the prompt {@code t1#} stands for. */
+    private String template = "";
 
     /** @param user gets an account in the directory */
     ContainerHost(InstalledSite site, LabUser user) throws IOException {
         this.user = user;
+        machines = site.machines();
         Hypervisor spare = site.spare();
         spare.setUp(site.brokers());
-        server = site.machines().bootDebian("nest", false);
-        page = Files.readString(InstalledMachines.SOURCE_TREE.resolve("broker-node/docs/templates.md"));
+        server = machines.bootDebian("box1", false);
         // The services of these packages are for the containers.
         server.type("printf '#!/bin/sh\\nexit 101\\n' | install /dev/stdin /usr/sbin/policy-rc.d");
-        site.machines().type("nest", "apt install ./usher.deb ./usher-host.deb");
-        server.type("DEBIAN_FRONTEND=noninteractive eatmydata sh -ec 'apt install -y --no-install-recommends"
-                + " systemd-container openssh-server slapd; " + find(page, "t1# (apt install .*sssd.*)") + " -y; "
-                + find(page, "t1# (pam-auth-update .*)") + "'");
-        Files.writeString(server.file("/root/sssd.conf"), find(page, "(?s)```ini\\n(.*?)```"));
+        machines.type("box1", "apt install ./usher.deb");
+        server.type("DEBIAN_FRONTEND=noninteractive eatmydata apt install -y --no-install-recommends"
+                + " systemd-container openssh-server slapd");
+        Files.writeString(server.file("/usr/sbin/debootstrap"), DEBOOTSTRAP);
         spare.server().copyTo(server, "power-key.pub");
-        run("NAME=" + user.name() + " PASSWORD=" + user.password(), SERVE + SERVE_DIRECTORY);
+        server.type("set -e; ADDRESS=%s NAME=%s PASSWORD=%s\n".formatted(server.address(), user.name(), user.password())
+                + SERVE + SERVE_DIRECTORY + CONFINE_CLOUD_INIT);
         for (LabServer broker : site.brokers()) {
-            broker.type("printf 'Host nest\\n  HostName %1$s\\n' >/etc/ssh/ssh_config.d/nest.conf"
+            broker.type("printf 'Host box1\\n  HostName %1$s\\n' >/etc/ssh/ssh_config.d/box1.conf"
                             .formatted(server.address())
                     + " && echo " + server.address() + " "
                     + server.type("cut -d' ' -f1,2 /etc/ssh/ssh_host_ed25519_key.pub")
                             .strip()
                     + " >>/etc/usher/known_hosts");
         }
+        followPageUpTo("usher pool create");
     }
 
     LabServer server() {
@@ -152,39 +166,69 @@ final class ContainerHost {
         return user;
     }
 
-    /** The copy has the manual's line in its fstab, but no file server, and nothing else at /home. */
-    void copyWithUnreachableHomes(String template, String copy) {
-        server.type("cp -a " + MACHINES + "{%s,%s}".formatted(template, copy)
-                + " && grep -v :/home /etc/systemd/nspawn/%s.nspawn >/etc/systemd/nspawn/%s.nspawn"
-                        .formatted(template, copy)
-                + " && echo '" + find(page, "(?m)^(\\S+:/home .*)") + "' >" + MACHINES + copy + "/etc/fstab");
+    /** Goes on with the page's commands, and stops before the next one that begins with this text. */
+    void followPageUpTo(String command) throws IOException {
+        while (!page.element().line().startsWith(command)) {
+            type(page.remove());
+        }
     }
 
-    /** Returns once the container is sealed and off. */
-    void sealTemplate(String name) {
-        run("TEMPLATE=" + name, CREATE_TEMPLATE);
+    void followPageToItsEnd() throws IOException {
+        while (!page.isEmpty()) {
+            type(page.remove());
+        }
+    }
+
+    private void type(ManualCommand command) throws IOException {
+        if (!command.machine().equals("t1")) {
+            machines.type(command.machine(), command.line());
+            if (command.line().contains("machinectl start ")) {
+                template = command.line().replaceFirst(".* ", "");
+                awaitTemplate("--machine " + template + " is-active multi-user.target", "active");
+            }
+        } else if (command.line().equals("usher host seal")) {
+            // It asks only at a terminal. The shutdown may cut the command's own exit short.
+            assertThat(server.type(inTemplate("script -qc '" + command.line() + "' /dev/null") + " || true"))
+                    .contains("The template is sealed");
+            awaitTemplate("is-active systemd-nspawn@" + template, "inactive");
+        } else {
+            machines.type("box1", inTemplate(command.line()));
+        }
+    }
+
+    /** Answers a question with yes. */
+    private String inTemplate(String line) {
+        return "echo y | systemd-run --machine " + template + " --quiet --wait --pipe --working-directory /root"
+                + " --setenv DEBIAN_FRONTEND=noninteractive bash -c '" + line.replace("'", "'\\''") + "'";
+    }
+
+    private void awaitTemplate(String question, String answer) {
         Waiting.until(
-                "the template has booted",
+                "'systemctl " + question + "' prints " + answer,
                 InstalledSite.LIMIT,
-                () -> server.type("systemctl --machine " + name + " is-active multi-user.target || true")
-                        .equals("active\n"));
-        // The shutdown may cut the command's own exit short.
-        assertThat(server.type(inContainer(name, "usher host seal --yes") + " || true"))
-                .contains("The template is sealed");
-        Waiting.until(
-                "the template is off",
-                InstalledSite.LIMIT,
-                () -> server.type("systemctl is-active systemd-nspawn@" + name + " || true")
-                        .equals("inactive\n"));
+                () -> server.type("systemctl " + question + " || true").equals(answer + "\n"));
+    }
+
+    /** Makes the running template a cloud image after its first boot, and returns the network settings. */
+    String runCloudInit() {
+        server.type(inTemplate("apt install -y --no-install-recommends cloud-init"));
+        // As in a virtual machine, nothing else configures the adapter.
+        typeIn(template, "ln -s /dev/null /etc/systemd/network/80-container-host0.network");
+        return typeIn(template, "cloud-init init --local && cloud-init init && cat /etc/systemd/network/*cloud-init*");
+    }
+
+    /** The copy has the manual's line in its fstab, but no file server, and nothing else at /home. */
+    void copyWithUnreachableHomes(String copy) throws IOException {
+        Matcher mount = Pattern.compile("`(\\S+:/home /home [^`]*)`")
+                .matcher(Files.readString(InstalledMachines.SOURCE_TREE.resolve("broker-node/docs/templates.md")));
+        assertThat(mount.find()).as("the page has a line for fstab").isTrue();
+        server.type("machinectl clone " + TEMPLATE + " " + copy + " && sed -i '\\|:/home|d' /etc/systemd/nspawn/" + copy
+                + ".nspawn && echo '" + mount.group(1) + "' >" + MACHINES + copy + "/etc/fstab");
     }
 
     /** @param line has no single quotes */
     String typeIn(String container, String line) {
-        return server.type(inContainer(container, line));
-    }
-
-    private static String inContainer(String container, String line) {
-        return "systemd-run --machine " + container + " --quiet --wait --pipe bash -c '" + line + "'";
+        return server.type("systemd-run --machine " + container + " --quiet --wait --pipe bash -c '" + line + "'");
     }
 
     /** The names of all files and directories that belong to containers. */
@@ -194,15 +238,5 @@ final class ContainerHost {
                 .lines()
                 .sorted()
                 .toList();
-    }
-
-    private void run(String variables, String script) {
-        server.type("set -e; ADDRESS=" + server.address() + " " + variables + "\n" + script);
-    }
-
-    private static String find(String text, String pattern) {
-        Matcher found = Pattern.compile(pattern).matcher(text);
-        assertThat(found.find()).as(pattern).isTrue();
-        return found.group(1);
     }
 }

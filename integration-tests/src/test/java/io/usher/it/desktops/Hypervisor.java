@@ -94,9 +94,27 @@ final class Hypervisor {
             virsh snapshot-create-as guest clean
             """;
 
+    /** Leaves the choice of firmware to libvirt, as virt-manager does. A note stands for the guest's boot entry. */
+    private static final String CREATE_UEFI_GUEST = """
+            virsh define /dev/stdin <<END
+            <domain type='qemu'>
+              <name>uefi</name>
+              <memory unit='MiB'>128</memory>
+              <os firmware='efi'><type arch='x86_64' machine='q35'>hvm</type></os>
+              <features><acpi/></features>
+              <devices>
+                <disk type='file'><driver type='qcow2'/><source file='$DISK'/><target dev='vda'/></disk>
+              </devices>
+            </domain>
+            END
+            virsh start --paused uefi
+            virsh destroy uefi
+            printf 'boot entry' | dd of=/var/lib/libvirt/qemu/nvram/uefi_VARS.fd bs=1 seek=200000 conv=notrunc
+            """;
+
     private static final String REMOVE_GUEST = """
             virsh list --name | xargs -r virsh destroy
-            virsh undefine --snapshots-metadata guest
+            virsh list --all --name | xargs -n 1 virsh undefine --snapshots-metadata --nvram
             virsh pool-list --name | xargs -r virsh pool-destroy
             rm -f $DISK*
             systemctl stop lab-libvirtd
@@ -138,7 +156,7 @@ final class Hypervisor {
               drivers:
                 - {name: kvm, libvirt: 'qemu+ssh://usher-power@$ADDRESS/system'}
                 - {name: box, script: [ssh, root@$ADDRESS]}
-                - {name: nest, script: [ssh, root@nest]}
+                - {name: box1, script: [ssh, root@box1]}
                 - {name: lan, wake-on-lan: '10.99.0.255:9'}
             END
             systemctl restart --no-block usher-broker
@@ -178,6 +196,11 @@ final class Hypervisor {
         String sector = BOOT_CODE + "0".repeat(2 * 510 - BOOT_CODE.length()) + "55aa";
         Files.write(server.file("/root/guest.raw"), HexFormat.of().parseHex(sector));
         run(server, CREATE_GUEST);
+    }
+
+    /** The domain {@code uefi} has the same disk as the guest, and is off. */
+    void createUefiGuest() {
+        run(server, CREATE_UEFI_GUEST);
     }
 
     /** As the guest's system would: sleep type 1 in ACPI's PM1_CNT is suspend to RAM. */

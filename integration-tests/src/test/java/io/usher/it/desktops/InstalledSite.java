@@ -174,11 +174,10 @@ final class InstalledSite implements Fixture {
         return spare;
     }
 
-    /** Returns a machine for containers that has the sealed template {@code one}. */
+    /** Returns a machine for containers that has the sealed template of the manual. */
     ContainerHost nest() throws IOException {
         if (nest == null) {
             nest = new ContainerHost(this, newUser());
-            nest.sealTemplate("one");
         }
         return nest;
     }

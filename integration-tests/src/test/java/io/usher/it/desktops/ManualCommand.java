@@ -16,7 +16,9 @@ import java.util.regex.Pattern;
 record ManualCommand(String machine, String line) {
     static final String WORKSTATION = "me";
 
-    private static final Pattern PROMPT = Pattern.compile("(m[123]#|h1#|me\\$) (\\S.*)");
+    private static final Pattern PROMPT = Pattern.compile("(m[123]#|h1#|t1#|box1#|me\\$) (\\S.*)");
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```[^\n]*\n(.*?)^ *```");
+    private static final Pattern FILE = Pattern.compile("(?s)# (/\\S+) on (\\w+)\n.*");
     private static final Pattern TOKEN = Pattern.compile("(usher (?:broker join|host join|login)) TOKEN");
 
     /** Reads the commands of a page in {@code broker-node/docs}. */
@@ -24,22 +26,31 @@ record ManualCommand(String machine, String line) {
         return parse(Files.readString(Path.of(System.getProperty("usher.source"), "broker-node", "docs", name)));
     }
 
-    /** Rejects any other line in a code block, so that a page cannot show a command that is never run. */
+    /**
+     * Rejects any other line in a code block, so that a page cannot show a command that is never run. A block that
+     * begins with {@code # PATH on MACHINE} becomes a command that writes it there.
+     */
     static List<ManualCommand> parse(String markdown) {
         List<ManualCommand> commands = new ArrayList<>();
-        boolean inBlock = false;
-        for (String line : markdown.lines().map(String::strip).toList()) {
-            if (line.startsWith("```")) {
-                inBlock = !inBlock;
-            } else if (inBlock) {
-                Matcher prompt = PROMPT.matcher(line);
-                if (!prompt.matches()) {
-                    throw new IllegalArgumentException("expected a prompt and a command, found: " + line);
-                }
-                commands.add(new ManualCommand(prompt.group(1).substring(0, 2), prompt.group(2)));
+        Matcher block = BLOCK.matcher(markdown);
+        while (block.find()) {
+            Matcher file = FILE.matcher(block.group(1));
+            if (file.matches()) {
+                String write = "install -D -m 644 /dev/stdin " + file.group(1) + " <<'END'\n" + file.group() + "END";
+                commands.add(new ManualCommand(file.group(2), write));
+            } else {
+                block.group(1).lines().map(String::strip).map(ManualCommand::of).forEach(commands::add);
             }
         }
         return commands;
+    }
+
+    private static ManualCommand of(String line) {
+        Matcher prompt = PROMPT.matcher(line);
+        if (!prompt.matches()) {
+            throw new IllegalArgumentException("expected a prompt and a command, found: " + line);
+        }
+        return new ManualCommand(prompt.group(1).replaceFirst(".$", ""), prompt.group(2));
     }
 
     /** Returns the line with each {@code TOKEN} copied from the output of {@code usher site create}. */

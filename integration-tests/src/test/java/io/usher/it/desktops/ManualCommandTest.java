@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ManualCommandTest {
     @Test
@@ -60,8 +62,9 @@ class ManualCommandTest {
                 .allSatisfy(command -> assertThat(readme).contains(command.line() + "\n"));
     }
 
-    @Test
-    void everyCodeBlockOfTheFirstStepsCanBeRun() throws IOException {
-        assertThat(ManualCommand.onPage("first-steps.md")).isNotEmpty();
+    @ParameterizedTest
+    @ValueSource(strings = {"first-steps.md", "templates.md"})
+    void everyCodeBlockCanBeRun(String page) throws IOException {
+        assertThat(ManualCommand.onPage(page)).isNotEmpty();
     }
 }

@@ -3,6 +3,7 @@ package io.usher.it.desktops;
 import static io.usher.it.desktops.ContainerHost.HOLD;
 import static io.usher.it.desktops.ContainerHost.HOMES;
 import static io.usher.it.desktops.ContainerHost.MACHINES;
+import static io.usher.it.desktops.ContainerHost.TEMPLATE;
 import static io.usher.it.desktops.InstalledSite.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -34,7 +35,6 @@ class TemplateStories {
 
     TemplateStories(InstalledSite site) {
         this.site = site;
-        site.usher("pool create lab");
         site.afterStory(() -> site.usher("pool delete lab --yes"));
     }
 
@@ -42,9 +42,11 @@ class TemplateStories {
     void aClickCreatesAHostAlthoughThePrimaryDiesAndANewVersionReplacesIt() throws Exception {
         ContainerHost nest = site.nest();
         LabUser user = nest.user();
+        nest.followPageUpTo("usher pool update");
         List<String> foreign = addForeignContainers(nest);
-        publish();
-        site.usher("pool update lab --template nest:one --max-machines 2 --stop-delay 0s");
+        nest.followPageUpTo("machinectl clone");
+        site.afterStory(() -> site.usher("resource delete on-demand --yes"));
+        site.usher("pool update lab --max-machines 2 --stop-delay 0s --yes");
         until(
                 "the trial has passed, and its clone is gone",
                 () -> status().hasCurrent() && status().getMachineCount() == 0);
@@ -57,9 +59,7 @@ class TemplateStories {
         assertThat(status().getMachineCount()).isOne();
         assertThat(nest.files()).hasSize(foreign.size() + 4);
 
-        nest.server().type("cp -a " + MACHINES + "{one,two} && cp /etc/systemd/nspawn/{one,two}.nspawn");
-        site.runInBrowser("templates.mjs", InstalledSite.SHARED_PORTAL, "lab", "nest:two", "nest:lab-002-0badc0de");
-        assertThat(status().getCurrent().getNumber()).isEqualTo(2);
+        updateToACloudImage(nest);
         assertThat(host("lab-001").getSessionCount()).isOne();
         assertThatTheyAreDistinctMachines(nest, first, container("lab-002"), user);
 
@@ -71,16 +71,31 @@ class TemplateStories {
 
         removeTemplate();
         assertThat(nest.files()).isEqualTo(foreign);
-        nest.server().type("cd " + MACHINES + " && ls lab-001/precious lab-002-0badc0de/precious one/etc/usher/sealed");
+        nest.server().type("ls " + MACHINES + "{lab-{001,002-0badc0de}/precious," + TEMPLATE + "/etc/usher/sealed}");
+    }
+
+    /** The console sets the new version, and the page's last command then finds it set. */
+    private void updateToACloudImage(ContainerHost nest) throws IOException {
+        nest.followPageUpTo("usher host seal");
+        assertThat(nest.runCloudInit()).contains("MACAddress=");
+        nest.followPageUpTo("usher pool update");
+        site.runInBrowser(
+                "templates.mjs", InstalledSite.SHARED_PORTAL, "lab", "box1:debian-xfce-2", "box1:lab-002-0badc0de");
+        nest.followPageToItsEnd();
+        assertThat(status().getCurrent().getNumber()).isEqualTo(2);
+        assertThat(nest.typeIn(container("lab-002"), "networkctl status host0; cat /run/cloud-init/result.json"))
+                .contains("/10-cloud-init-host0.network", "DataSourceNoCloud");
     }
 
     @Test
     void aCloneWithoutItsHomeFoldersGetsNoUserUntilTheyAreDeclaredDisposable() throws Exception {
         ContainerHost nest = site.nest();
         LabUser user = nest.user();
-        nest.copyWithUnreachableHomes("one", "bare");
-        publish();
-        site.usher("pool update lab --template nest:bare --max-machines 1");
+        nest.copyWithUnreachableHomes("bare");
+        site.usher("pool create lab");
+        site.usher("resource create on-demand --pool lab");
+        site.afterStory(() -> site.usher("resource delete on-demand --yes"));
+        site.usher("pool update lab --template box1:bare --max-machines 1");
         RunningScript browser = site.startBrowser("disposable.mjs", site.portal(0), user.name(), user.password());
         until("the user waits", () -> site.usher("queue list").contains(user.name()));
         until("the clone reports", () -> site.usher("host list").contains("/home is not mounted"));
@@ -103,11 +118,6 @@ class TemplateStories {
         removeTemplate();
     }
 
-    private void publish() {
-        site.usher("resource create on-demand --pool lab");
-        site.afterStory(() -> site.usher("resource delete on-demand --yes"));
-    }
-
     private void assertThatNobodyGotIn(LabUser user) throws IOException {
         assertThat(status().hasCurrent()).as("the version is current").isFalse();
         assertThat(site.usher("queue list")).contains(user.name());
@@ -121,10 +131,10 @@ class TemplateStories {
                 .type("cd " + MACHINES + " && mkdir lab-001 lab-002-0badc0de && touch lab-{001,002-0badc0de}/precious"
                         + " && echo usher:" + id
                         + ":lab-002:0badc0de-0000-4000-8000-000000000000 >lab-002-0badc0de.mark");
-        assertThat(site.attempt("pool check lab --template nest:lab-001").output())
+        assertThat(site.attempt("pool check lab --template box1:lab-001").output())
                 .contains("is not sealed");
-        assertThat(site.attempt("pool check lab --template nest:one").output())
-                .contains("has passed", "nest:lab-002-0badc0de");
+        assertThat(site.attempt("pool check lab --template box1:" + TEMPLATE).output())
+                .contains("has passed", "box1:lab-002-0badc0de");
         return nest.files();
     }
 
@@ -167,6 +177,7 @@ class TemplateStories {
     /** The guest has no agent, so its trial never ends. */
     @Test
     void libvirtCreatesAndDeletesALinkedAndAFullClone() throws Exception {
+        site.usher("pool create lab");
         Hypervisor hypervisor = site.spare();
         hypervisor.setUp(site.brokers());
         hypervisor.createGuest();
@@ -181,28 +192,50 @@ class TemplateStories {
         assertThat(hypervisor.bootsOfGuest())
                 .as("boots from the template's disk")
                 .isZero();
+
+        hypervisor.createUefiGuest();
+        assertThatAUefiCloneHasItsOwnVariables(hypervisor.server());
+    }
+
+    private void assertThatAUefiCloneHasItsOwnVariables(LabServer server) throws Exception {
+        String withBootEntry = "cd /var/lib/libvirt/qemu/nvram && grep -l 'boot entry' *";
+        assertThat(site.usher("pool check lab --template kvm:uefi")).contains("has passed");
+        String domain = create(server, "kvm:uefi --dedicated off");
+        assertThat(server.type(withBootEntry).lines()).containsExactly(domain + "_VARS.fd", "uefi_VARS.fd");
+        assertThat(server.type("virsh dumpxml " + domain)).contains("secure='yes'");
+
+        assertThat(delete(server)).containsExactly("guest", "uefi", "guest.qcow2");
+        assertThat(server.type(withBootEntry).lines()).containsExactly("uefi_VARS.fd");
     }
 
     /** Returns what qemu-img says about the clone's disk. */
     private String createAndDelete(Hypervisor hypervisor, String dedication) throws Exception {
         LabServer server = hypervisor.server();
-        site.usher("pool update lab --template kvm:guest --max-machines 1 --dedicated " + dedication);
-        until("a clone runs", () -> server.type("virsh list --name").contains("lab-001-"));
-        String domain = container("lab-001");
+        String domain = create(server, "kvm:guest --dedicated " + dedication);
         String disk = server.type("virsh -q domblklist " + domain + " | awk '{ print $2 }'")
                 .strip();
         until("it has booted from its own disk", () -> hypervisor.boots(disk) == 1);
         assertThat(server.type("virsh dumpxml " + domain)).contains("<entry name='serial'>lab-001 usher_", "mark=");
+        assertThat(disk).endsWith(".qcow2");
         String image = server.type("qemu-img info --force-share " + disk);
 
+        assertThat(delete(server)).containsExactly("guest", "guest.qcow2");
+        return image;
+    }
+
+    /** Returns the name of the running domain. */
+    private String create(LabServer server, String template) throws IOException {
+        site.usher("pool update lab --max-machines 1 --template " + template);
+        until("a clone runs", () -> server.type("virsh list --name").contains("lab-001-"));
+        return container("lab-001");
+    }
+
+    /** Returns the domains and volumes that remain. */
+    private String[] delete(LabServer server) {
         site.usher("pool update lab --no-template --yes");
         site.usher("host reset lab-001 --yes");
         awaitNoHosts();
-        assertThat(server.type("virsh list --all --name; ls /var/lib/guests")
-                        .strip()
-                        .split("\\s+", -1))
-                .containsExactly("guest", "guest.qcow2");
-        return image;
+        return server.type("virsh list --all --name; ls /var/lib/guests").strip().split("\\s+", -1);
     }
 
     private void removeTemplate() {
