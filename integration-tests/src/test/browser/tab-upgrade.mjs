@@ -1,5 +1,6 @@
-// A desktop outlives an upgrade of xrdp, and the next one fits its window with the new version: XrdpStories.
+// A connected user works on through an upgrade of xrdp, and the next one fits its window with the new version: XrdpStories.
 import assert from "node:assert/strict";
+import { setTimeout as pause } from "node:timers/promises";
 import { copyBothWays } from "./clipboard-samples.mjs";
 import { inSession, onHost, open, signIn, usher, withPage } from "./installed-site.mjs";
 import { awaitMatch } from "./tab-picture.mjs";
@@ -8,8 +9,16 @@ const [portal, user, password, upgrade] = process.argv.slice(2);
 const TOOLBAR = 40;
 
 const shell = (line) => inSession(user, line);
-const until = (condition) => onHost(`timeout 120 sh -c 'until ${condition}; do sleep 0.5; done'`);
+const check = async () => (await usher("host", "check", "h1").catch((failed) => failed)).stdout;
 const xServer = () => onHost('pgrep -u "$1" -x Xorg', user);
+
+async function awaitHealth() {
+  const isHealthy = async () => (await usher("host", "get", "h1", "--output=json")).stdout.includes("STATE_HEALTHY");
+  const hasRestarted = async () => /updates +ok/.test(await check());
+  for (const deadline = Date.now() + 120_000; !await hasRestarted() || !await isHealthy(); await pause(500)) {
+    assert.ok(Date.now() < deadline, "the agent restarts xrdp, and the host recovers");
+  }
+}
 
 // The picture has this size on the host and in the page, where it is not stretched.
 async function expectSize(page, width, height) {
@@ -34,12 +43,15 @@ await withPage(async (page) => {
   await expectSize(page, 1280, 720);
 
   await onHost(upgrade);
-  assert.match((await usher("host", "check", "h1").catch((warned) => warned)).stdout, /xrdp still runs the old/);
-  await resize(page, [1100, 660], [1088, 640]);
+  assert.match(await check(), /updates +failed +xrdp \S+ is installed, but 0.10.1 still runs/i);
+  const earlier = await awaitMatch(page, user);
+  await shell("mousepad /etc/passwd >/dev/null 2>&1 &");
+  await awaitMatch(page, user, earlier);
 
   await onHost('pkill -u "$1" -x xfce4-session', user);
-  await until('test -e "$(readlink /proc/$(systemctl show --value -p MainPID xrdp)/exe)" && ss -Hlt | grep -q :3390');
   await page.goto(portal);
+  await awaitHealth();
+  await page.setViewportSize({ width: 1100, height: 660 + TOOLBAR });
   await open(page, "Desktop");
   await expectSize(page, 1088, 640);
   await resize(page, [1280, 720], [1280, 704]);

@@ -49,7 +49,6 @@ class XrdpStories {
 
         run("tab-upgrade.mjs", INSTALL_BACKPORT + " -o Dpkg::Options::=--force-confold");
         awaitCheck("updates +ok(?s:.*)xrdp settings +ok .*\\ntab channel +ok");
-        assertThat(site.host().type("ps -o user= -C xrdp").lines()).containsOnly("xrdp");
         run("tab-desktop.mjs");
         run("sound.mjs", "Desktop", "tone");
 

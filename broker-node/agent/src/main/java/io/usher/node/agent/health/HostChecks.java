@@ -83,7 +83,7 @@ public record HostChecks(HealthMonitor monitor, Map<String, Supplier<List<Step>>
         Step.Builder step = ok(name, result.detail()).toBuilder();
         result.cause()
                 .ifPresent(cause -> step.setResult(Step.Result.RESULT_FAILED).setCause(cause));
-        return result.findings().getRestartNeeded()
+        return result.findings().getRestartNeeded() && result.cause().isEmpty()
                 ? warning(name, result.detail(), "drain the host, and restart it when it is empty")
                 : step.build();
     }

@@ -1,5 +1,6 @@
 package io.usher.node.agent.health;
 
+import io.usher.proto.v1.HealthProblem.Cause;
 import io.usher.proto.v1.HealthReport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds out whether xrdp's daemons run code that an update has replaced. Mostly they still work, so it passes. */
+/** Finds out whether xrdp's daemons run code that an update has replaced. It fails only for a new version. */
 final class RestartCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RestartCheck.class);
 
@@ -38,8 +39,10 @@ final class RestartCheck {
         if (replaced.isEmpty()) {
             return CheckResult.passed("xrdp runs no replaced files");
         }
-        XrdpRestart.ifUpgradedAndIdle(daemons);
-        return CheckResult.passed("xrdp still runs the old " + replaced.get())
+        Optional<String> change = XrdpUpgrade.versionChange(daemons);
+        XrdpUpgrade.restartIfIdle(daemons);
+        return change.map(detail -> CheckResult.failed(Cause.CAUSE_RDP_SERVER_DOWN, detail))
+                .orElse(CheckResult.passed("xrdp still runs the old " + replaced.get()))
                 .with(HealthReport.newBuilder().setRestartNeeded(true).build());
     }
 
