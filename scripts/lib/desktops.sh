@@ -52,7 +52,8 @@ confirm_installation() {
 run_desktop_demo() {
   local root="$1"
   rm -rf "$root/.usher/desktops"
-  "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Dusher.home=$root/broker-node/target/usher" \
+  "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+    "-Dusher.home=$root/broker-node/target/usher" \
     -cp "$root/integration-tests/target/tools/lib/usher-tools.jar" \
     io.usher.it.desktops.DesktopDemo "$root" "$root/.usher/desktops" "$2"
 }
