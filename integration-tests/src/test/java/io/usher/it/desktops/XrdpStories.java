@@ -56,7 +56,7 @@ class XrdpStories {
         awaitCheck("updates +ok(?s:.*)applications +ok(?s:.*)xrdp settings +ok .*\\ntab channel +ok");
         assertThat(site.host().type("cat /etc/pam.d/xrdp-sesman")).contains("pam_limits", "check-one-time-password");
         run("tab-application.mjs");
-        run("print.mjs", site.newUser().name());
+        new PrintStories(site).anUploadedFileIsEditedAndPrintedUntilDownloadsAreBlocked();
     }
 
     @Test

@@ -48,8 +48,6 @@ class TidyTest {
     @Test
     void filesAreShort() {
         assertThat(tree.endingIn("java", "proto", "sh", "tla", "js", "css", "html", "")
-                        // Its released messages are nested, so they cannot move to another file.
-                        .filter(file -> !file.endsWith("agent_service.proto"))
                         .filter(file -> lineCount(file) > LONGEST_FILE))
                 .as("files over %d lines: split them by noun or verb", LONGEST_FILE)
                 .isEmpty();

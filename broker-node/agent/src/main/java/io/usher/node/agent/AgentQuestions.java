@@ -68,7 +68,6 @@ public record AgentQuestions(
         }
         Optional<CompletionStage<Answer>> answer = switch (question.getQuestionCase()) {
             case APPLICATIONS -> applications.map(installed -> installed.answer(question));
-            case SCREEN_LOCK -> Optional.of(helpers.screenLock(question));
             case CHECK_HOST ->
                 checks.map(host -> host.report()
                         .thenApply(result -> Answer.newBuilder()
@@ -76,7 +75,7 @@ public record AgentQuestions(
                                 .setOutcome(Answer.Outcome.OUTCOME_DONE)
                                 .setHostCheck(result)
                                 .build()));
-            case USAGE, END_JOBS -> slices.map(users -> users.answers().answer(question, presence.entries()));
+            case USERS -> question.getUsers().hasScreenLock() ? Optional.of(helpers.screenLock(question)) : slices.map(users -> users.answers().answer(question, presence.entries()));
             case SHADOW ->
                 shadows.map(host -> host.answer(
                                 question.getShadow(),

@@ -149,14 +149,14 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
         // The question can follow the lock sooner than the next poll.
         readHelpers();
         Duration now = clock.sinceBoot();
-        if (now.compareTo(helpersDue) < 0 && !launches.hasHelper(question.getScreenLock())) {
+        if (now.compareTo(helpersDue) < 0 && !launches.hasHelper(question.getUsers().getScreenLock())) {
             loop.later(() -> answerScreenLock(question, result), POLL_INTERVAL);
             return;
         }
         Answer.Builder answer = Answer.newBuilder().setId(question.getId()).setOutcome(Answer.Outcome.OUTCOME_DONE);
-        launches.locked(question.getScreenLock())
+        launches.locked(question.getUsers().getScreenLock())
                 .ifPresent(time ->
-                        answer.setLockAge(Durations.fromMillis(now.minus(time).toMillis())));
+                        answer.getUsersBuilder().setLockAge(Durations.fromMillis(now.minus(time).toMillis())));
         result.complete(answer.build());
     }
 

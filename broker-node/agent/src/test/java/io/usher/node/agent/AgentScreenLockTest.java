@@ -3,6 +3,7 @@ package io.usher.node.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.usher.proto.v1.UsersQuestion;
 import com.google.protobuf.util.Durations;
 import io.usher.core.model.security.UserName;
 import io.usher.node.agent.launch.HelperSetup;
@@ -42,10 +43,10 @@ class AgentScreenLockTest {
                 assertThat(helper.next())
                         .as("the helper is matched with its session")
                         .isPresent();
-                assertThat(ask(fixture, session).hasLockAge()).isFalse();
+                assertThat(ask(fixture, session).getUsers().hasLockAge()).isFalse();
 
                 helper.report("'starting':[],'running':[],'millisSinceLock':60000");
-                assertThat(Durations.toSeconds(ask(fixture, session).getLockAge()))
+                assertThat(Durations.toSeconds(ask(fixture, session).getUsers().getLockAge()))
                         .isBetween(60L, 120L);
             }
         }
@@ -68,7 +69,7 @@ class AgentScreenLockTest {
         int earlier = fixture.current().heard(MessageCase.ANSWER).size();
         fixture.current()
                 .say(ConnectResponse.newBuilder()
-                        .setQuestion(ConnectResponse.Question.newBuilder().setScreenLock(session))
+                        .setQuestion(ConnectResponse.Question.newBuilder().setUsers(UsersQuestion.newBuilder().setScreenLock(session)))
                         .build());
         return await().until(() -> fixture.current().heard(MessageCase.ANSWER), answers -> answers.size() > earlier)
                 .getLast()

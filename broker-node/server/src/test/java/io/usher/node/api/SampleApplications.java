@@ -1,5 +1,6 @@
 package io.usher.node.api;
 
+import io.usher.proto.v1.UsersAnswer;
 import com.google.protobuf.ByteString;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.UserName;
@@ -112,10 +113,10 @@ public final class SampleApplications implements BrokerAgents {
         Answer answer = Answer.newBuilder()
                 .setOutcome(Answer.Outcome.OUTCOME_DONE)
                 .setHostCheck(result)
-                .setUsage(usage())
+                .setUsers(UsersAnswer.newBuilder().setUsage(usage()))
                 .build();
         return CompletableFuture.completedFuture(Optional.of(answer)
-                .filter(found -> question.hasCheckHost() || question.hasUsage() || question.hasEndJobs())
+                .filter(found -> question.hasCheckHost() || question.hasUsers())
                 .filter(found -> host.value().equals("h1")));
     }
 

@@ -1,5 +1,6 @@
 package io.usher.node.agent.slice;
 
+import io.usher.proto.v1.UsersAnswer;
 import com.google.common.base.Stopwatch;
 import io.usher.node.agent.load.LoadSource;
 import io.usher.node.agent.session.SessionSourceException;
@@ -46,10 +47,10 @@ public final class UsageAnswers {
 
     /** Does not block. Questions that come during a measurement share it. */
     public CompletionStage<Answer> answer(Question question, List<InventoryEntry> inventory) {
-        if (question.hasUsage() && measurement.isDone()) {
+        if (question.getUsers().hasUsage() && measurement.isDone()) {
             measurement = start(() -> measure(inventory));
         }
-        return (question.hasUsage() ? measurement : start(() -> endJobs(question.getEndJobs())))
+        return (question.getUsers().hasUsage() ? measurement : start(() -> endJobs(question.getUsers().getEndJobs())))
                 .thenApply(answer -> answer.toBuilder().setId(question.getId()).build());
     }
 
@@ -82,7 +83,7 @@ public final class UsageAnswers {
         }
         return Answer.newBuilder()
                 .setOutcome(Outcome.OUTCOME_DONE)
-                .setUsage(new UsageMeter(groups).measure(logind.openIds(), sessions, host.sample()));
+                .setUsers(UsersAnswer.newBuilder().setUsage(new UsageMeter(groups).measure(logind.openIds(), sessions, host.sample())));
     }
 
     private Answer.Builder endJobs(String user) throws IOException, SessionSourceException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.usher.node.api.agent;
 
+import io.usher.proto.v1.UsersQuestion;
 import io.usher.core.command.EndJobs;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.model.host.Host;
@@ -25,7 +26,7 @@ import java.util.function.Supplier;
 /** Asks an agent what the users of its host use, and has it end their detached jobs. */
 final class HostUsageCalls {
 
-    private static final Question USAGE = Question.newBuilder().setUsage(true).build();
+    private static final Question USAGE = Question.newBuilder().setUsers(UsersQuestion.newBuilder().setUsage(true)).build();
 
     private HostUsageCalls() {}
 
@@ -34,7 +35,7 @@ final class HostUsageCalls {
         HostId id = new FieldChecks().required("name", () -> Names.host(request.getName()));
         return ask(call, brokers, id, USAGE)
                 .thenApply(answer -> GetHostUsageResponse.newBuilder()
-                        .setUsage(answer.getUsage())
+                        .setUsage(answer.getUsers().getUsage())
                         .setProblem(answer.getFailure())
                         .build());
     }
@@ -45,7 +46,7 @@ final class HostUsageCalls {
         Supplier<HostId> host = checks.check("name", () -> Names.host(request.getName()));
         Supplier<UserName> user = checks.check("user", () -> new UserName(request.getUser()));
         EndJobs command = checks.result(() -> new EndJobs(host.get(), user.get()));
-        Question question = Question.newBuilder().setEndJobs(request.getUser()).build();
+        Question question = Question.newBuilder().setUsers(UsersQuestion.newBuilder().setEndJobs(request.getUser())).build();
         return call.submit(command, request.getRequestId()).thenCompose(committed -> {
             EndJobsResponse response = EndJobsResponse.newBuilder()
                     .setHeader(call.header(committed))

@@ -97,13 +97,14 @@ final class OpenQuestions {
             case CHECK_ACCOUNT -> ask(question, registration.getChecksAccounts(), passwords);
             case APPLICATIONS -> ask(question, registration.getListsApplications(), applications);
             // A simulated agent has no session host to check, and prepares no logons either.
-            case CHECK_HOST, USAGE, END_JOBS -> ask(question, registration.getPreparesLogons(), applications);
+            case CHECK_HOST -> ask(question, registration.getPreparesLogons(), applications);
+            case USERS -> ask(question, registration.getPreparesLogons(), question.getUsers().hasScreenLock() ? logons : applications);
             case SHADOW ->
                 registration.getSharesScreens()
                         ? ask(question, true, shadows)
                         : CompletableFuture.completedFuture(failure(
                                 Outcome.OUTCOME_IMPOSSIBLE, "its host needs xrdp, and an agent with an RDP listener"));
-            case PREPARE_LOGON, SCREEN_LOCK, QUESTION_NOT_SET ->
+            case PREPARE_LOGON, QUESTION_NOT_SET ->
                 ask(question, registration.getPreparesLogons(), logons);
         };
     }

@@ -1,5 +1,6 @@
 package io.usher.node.api.agent;
 
+import io.usher.proto.v1.UsersQuestion;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import io.usher.core.model.LogTime;
@@ -25,7 +26,7 @@ final class ScreenLockQuery {
 
     static CompletionStage<GetScreenLockResponse> run(
             Call call, List<BrokerAgents> brokers, SessionId id, Supplier<LogTime> now) {
-        Question question = Question.newBuilder().setScreenLock(Names.of(id)).build();
+        Question question = Question.newBuilder().setUsers(UsersQuestion.newBuilder().setScreenLock(Names.of(id))).build();
         return call.read(
                         Freshness.LINEARIZABLE,
                         view -> view.session(id)
@@ -43,10 +44,10 @@ final class ScreenLockQuery {
         if (!AgentSearch.isFinal(answer)) {
             throw LogonGrpc.unavailable("host " + host, answer.getFailure());
         }
-        if (!answer.hasLockAge() || !Durations.isValid(answer.getLockAge())) {
+        if (!answer.getUsers().hasLockAge() || !Durations.isValid(answer.getUsers().getLockAge())) {
             return NO_LOCK;
         }
-        long age = Math.clamp(Durations.toMillis(answer.getLockAge()), 0, now.epochMillis());
+        long age = Math.clamp(Durations.toMillis(answer.getUsers().getLockAge()), 0, now.epochMillis());
         return GetScreenLockResponse.newBuilder()
                 .setLockTime(Timestamps.fromMillis(now.epochMillis() - age))
                 .build();
