@@ -83,7 +83,7 @@ class PackageIT {
 
         assertThat(run("find", "-L", session.toString(), "-type", "f", "-perm", "755", "-printf", "%P\\n")
                         .lines())
-                .containsExactlyInAnyOrder("usher-session", "show-message", "share-screen");
+                .containsExactlyInAnyOrder("usher-session", "show-message", "share-screen", "check-channel");
         assertThat(session.resolve("usher-session").toRealPath())
                 .as("where SELinux allows an entry point")
                 .startsWith(tree.toRealPath().resolve("usr/libexec"));

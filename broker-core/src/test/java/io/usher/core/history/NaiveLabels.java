@@ -2,7 +2,6 @@ package io.usher.core.history;
 
 import io.usher.core.command.AssignSession;
 import io.usher.core.history.NaivePlacement.Found;
-import io.usher.core.model.decision.Verdict;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.Label;
 import io.usher.core.model.pool.BalancingMethod;
@@ -28,8 +27,8 @@ final class NaiveLabels {
     static List<Found> search(StateImage image, PoolId pool, Resource resource, AssignSession command) {
         List<Found> suitable = NaiveHealth.offered(image, pool, resource, command);
         boolean isAnySound = suitable.stream().anyMatch(Found::isSound);
-        boolean isAnyBelowCeiling =
-                suitable.stream().anyMatch(found -> found.isSound() && !found.verdict().isOverloaded());
+        boolean isAnyBelowCeiling = suitable.stream()
+                .anyMatch(found -> found.isSound() && !found.verdict().isOverloaded());
 
         for (Label preferred : preferences(image, resource, command.client())) {
             List<Found> better = suitable.stream()

@@ -92,7 +92,10 @@ final class NaivePlacement {
         boolean isOutdated = level(image).covers(FeatureLevel.OUTDATED_CLONES)
                 && pool.rollout().current().isPresent()
                 && host.cloned().isPresent()
-                && pool.rollout().inUse().noneMatch(version -> version.number() == host.cloned().get().version());
+                && pool.rollout()
+                        .inUse()
+                        .noneMatch(version ->
+                                version.number() == host.cloned().get().version());
         if (host.status().load().overloadedSince().isPresent()) {
             return isOutdated ? Verdict.OUTDATED_OVERLOADED : Verdict.OVERLOADED;
         }

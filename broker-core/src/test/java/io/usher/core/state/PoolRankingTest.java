@@ -196,7 +196,8 @@ class PoolRankingTest {
     private static Comparator<Candidate> order(PoolSettings settings, Optional<HostId> cursor) {
         return switch (settings.method()) {
             case RESOURCE_BASED ->
-                Comparator.comparingLong(candidate -> evaluated(candidate, settings).score());
+                Comparator.comparingLong(
+                        candidate -> evaluated(candidate, settings).score());
             case ROUND_ROBIN ->
                 Comparator.comparing(
                         candidate -> cursor.isPresent() && candidate.id().compareTo(cursor.get()) <= 0);

@@ -47,7 +47,11 @@ final class HostFiles {
             LabCommand.run(
                     List.of("cp", "--archive", "/etc/xrdp", files.etc("xrdp").toString()));
             LabCommand.run(List.of(
-                    "cp", "--archive", "--dereference", "/etc/pam.d", files.etc("pam.d").toString()));
+                    "cp",
+                    "--archive",
+                    "--dereference",
+                    "/etc/pam.d",
+                    files.etc("pam.d").toString()));
             files.configure(sessionPort, colour);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the files of a host into " + directory, e);

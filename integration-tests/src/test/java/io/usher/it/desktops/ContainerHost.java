@@ -146,7 +146,9 @@ final class ContainerHost {
         Files.writeString(server.file("/usr/sbin/debootstrap"), DEBOOTSTRAP);
         spare.server().copyTo(server, "power-key.pub");
         server.type("set -e; ADDRESS=%s NAME=%s PASSWORD=%s\n".formatted(server.address(), user.name(), user.password())
-                + SERVE + SERVE_DIRECTORY + CONFINE_CLOUD_INIT);
+                + SERVE
+                + SERVE_DIRECTORY
+                + CONFINE_CLOUD_INIT);
         for (LabServer broker : site.brokers()) {
             broker.type("printf 'Host box1\\n  HostName %1$s\\n' >/etc/ssh/ssh_config.d/box1.conf"
                             .formatted(server.address())

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.usher.it.browser.BrowserScript;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.nio.file.Files;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.fixture.Stories;
 import io.usher.it.fixture.Workspace;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +35,8 @@ class ScriptedDemoIT {
                 List.of("sh", "-c", "SKIP_BUILD=1 exec \"$0\" --desktops --stay <>\"$1\"", script, keyboard.toString()),
                 log);
         workspace.<AutoCloseable>keep(demo::kill);
-        await().atMost(LIMIT).until(() -> !demo.isAlive() || Files.readString(log).contains("Press Enter"));
+        await().atMost(LIMIT)
+                .until(() -> !demo.isAlive() || Files.readString(log).contains("Press Enter"));
         assertThat(log).content().contains("all checks passed");
 
         Matcher invitation = INVITATION.matcher(Files.readString(log));

@@ -235,7 +235,9 @@ class TemplateStories {
         site.usher("pool update lab --no-template --yes");
         site.usher("host reset lab-001 --yes");
         awaitNoHosts();
-        return server.type("virsh list --all --name; ls /var/lib/guests").strip().split("\\s+", -1);
+        return server.type("virsh list --all --name; ls /var/lib/guests")
+                .strip()
+                .split("\\s+", -1);
     }
 
     private void removeTemplate() {

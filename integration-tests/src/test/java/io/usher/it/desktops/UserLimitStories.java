@@ -133,7 +133,10 @@ class UserLimitStories {
                 site.usher("pool update office --user-memory-percent 0 --user-cpu-percent 0 --user-task-limit 8192"));
         site.usher("pool update office --user-memory-percent 25 --user-cpu-percent 50 --user-task-limit 900");
 
-        until("the limits have changed", LIMIT, () -> property(slice, "TasksMax").equals("900"));
+        until(
+                "the limits have changed",
+                LIMIT,
+                () -> property(slice, "TasksMax").equals("900"));
         site.host().type("systemctl restart usher-agent");
         assertThat(property(slice, "MemoryMax")).isEqualTo(Long.toString(memory / 3));
         assertThat(property(slice, "CPUQuotaPerSecUSec")).isNotEqualTo("infinity");

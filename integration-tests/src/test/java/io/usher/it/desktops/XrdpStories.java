@@ -5,20 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import org.junit.jupiter.api.function.Executable;
-import java.util.List;
 import io.usher.it.fixture.Destructive;
 import io.usher.it.fixture.Stories;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Administrators upgrade xrdp and change its settings under a host that has joined. */
 @Stories
 @Tag("desktops")
 class XrdpStories {
-    private static final String INSTALL_BACKPORT = "apt-get install --yes --target-release trixie-backports xrdp xorgxrdp";
+    private static final String INSTALL_BACKPORT =
+            "apt-get install --yes --target-release trixie-backports xrdp xorgxrdp";
     private static final String RELOAD = "systemctl kill --kill-who=main --signal=HUP xrdp-sesman";
 
     private final InstalledSite site;
@@ -81,7 +82,8 @@ class XrdpStories {
 
     private void awaitCheck(String pattern) {
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(site.attempt("host check h1").output()).containsPattern(pattern));
+                .untilAsserted(
+                        () -> assertThat(site.attempt("host check h1").output()).containsPattern(pattern));
     }
 
     /** Runs a script as a new user, whose session then ends. */

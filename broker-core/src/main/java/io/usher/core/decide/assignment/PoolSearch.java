@@ -193,8 +193,7 @@ record PoolSearch(
             return List.of();
         }
         Optional<List<Label>> met = view.featureLevel().covers(FeatureLevel.REVISED_DECISIONS)
-                ? firstMet(pool, asker, PoolSearch::isUnimpaired)
-                        .or(() -> firstMet(pool, asker, Verdict::isOverloaded))
+                ? firstMet(pool, asker, PoolSearch::isUnimpaired).or(() -> firstMet(pool, asker, Verdict::isOverloaded))
                 : Optional.empty();
         return met.or(() -> firstMet(pool, asker, Verdict::isPlaceable))
                 .orElseGet(() -> labelSets.get(labelSets.size() - 1));

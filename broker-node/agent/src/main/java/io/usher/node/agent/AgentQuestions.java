@@ -75,7 +75,10 @@ public record AgentQuestions(
                                 .setOutcome(Answer.Outcome.OUTCOME_DONE)
                                 .setHostCheck(result)
                                 .build()));
-            case USERS -> question.getUsers().hasScreenLock() ? Optional.of(helpers.screenLock(question)) : slices.map(users -> users.answers().answer(question, presence.entries()));
+            case USERS ->
+                question.getUsers().hasScreenLock()
+                        ? Optional.of(helpers.screenLock(question))
+                        : slices.map(users -> users.answers().answer(question, presence.entries()));
             case SHADOW ->
                 shadows.map(host -> host.answer(
                                 question.getShadow(),

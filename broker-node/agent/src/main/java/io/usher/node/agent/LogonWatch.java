@@ -121,8 +121,8 @@ final class LogonWatch {
         if (monitor.isPresent() && outcomes.size() < MAX_LOGONS) {
             LogonCause cause = cause(session, outcome);
             // What one user lacks must not eject the host.
-            boolean isUsersOwn = outcome == LogonOutcome.LOGON_OUTCOME_NO_DESKTOP
-                    && cause != LogonCause.LOGON_CAUSE_UNSPECIFIED;
+            boolean isUsersOwn =
+                    outcome == LogonOutcome.LOGON_OUTCOME_NO_DESKTOP && cause != LogonCause.LOGON_CAUSE_UNSPECIFIED;
             outcomes.add(HealthReport.Logon.newBuilder()
                     .setSession(AgentResourceNames.session(session))
                     .setOutcome(isUsersOwn ? LogonOutcome.LOGON_OUTCOME_NO_RESPONSE : outcome)

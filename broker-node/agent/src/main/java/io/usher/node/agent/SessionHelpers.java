@@ -149,14 +149,15 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
         // The question can follow the lock sooner than the next poll.
         readHelpers();
         Duration now = clock.sinceBoot();
-        if (now.compareTo(helpersDue) < 0 && !launches.hasHelper(question.getUsers().getScreenLock())) {
+        if (now.compareTo(helpersDue) < 0
+                && !launches.hasHelper(question.getUsers().getScreenLock())) {
             loop.later(() -> answerScreenLock(question, result), POLL_INTERVAL);
             return;
         }
         Answer.Builder answer = Answer.newBuilder().setId(question.getId()).setOutcome(Answer.Outcome.OUTCOME_DONE);
         launches.locked(question.getUsers().getScreenLock())
-                .ifPresent(time ->
-                        answer.getUsersBuilder().setLockAge(Durations.fromMillis(now.minus(time).toMillis())));
+                .ifPresent(time -> answer.getUsersBuilder()
+                        .setLockAge(Durations.fromMillis(now.minus(time).toMillis())));
         result.complete(answer.build());
     }
 

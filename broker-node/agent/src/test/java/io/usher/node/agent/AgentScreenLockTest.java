@@ -3,7 +3,6 @@ package io.usher.node.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.usher.proto.v1.UsersQuestion;
 import com.google.protobuf.util.Durations;
 import io.usher.core.model.security.UserName;
 import io.usher.node.agent.launch.HelperSetup;
@@ -11,6 +10,7 @@ import io.usher.node.agent.session.XDisplay;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectRequest.MessageCase;
 import io.usher.proto.v1.ConnectResponse;
+import io.usher.proto.v1.UsersQuestion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +69,8 @@ class AgentScreenLockTest {
         int earlier = fixture.current().heard(MessageCase.ANSWER).size();
         fixture.current()
                 .say(ConnectResponse.newBuilder()
-                        .setQuestion(ConnectResponse.Question.newBuilder().setUsers(UsersQuestion.newBuilder().setScreenLock(session)))
+                        .setQuestion(ConnectResponse.Question.newBuilder()
+                                .setUsers(UsersQuestion.newBuilder().setScreenLock(session)))
                         .build());
         return await().until(() -> fixture.current().heard(MessageCase.ANSWER), answers -> answers.size() > earlier)
                 .getLast()

@@ -1,6 +1,5 @@
 package io.usher.node.api;
 
-import io.usher.proto.v1.UsersAnswer;
 import com.google.protobuf.ByteString;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.UserName;
@@ -18,6 +17,7 @@ import io.usher.proto.v1.ConnectResponse.Question;
 import io.usher.proto.v1.HostCheckResult;
 import io.usher.proto.v1.HostCheckResult.Step.Result;
 import io.usher.proto.v1.HostUsage;
+import io.usher.proto.v1.UsersAnswer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;

@@ -299,8 +299,10 @@ class TemplateApplicationsTest {
                 .getAssignment();
         epoch++;
         agent.say(FakeAgent.redeem(epoch, assignment, "arrival-" + epoch));
-        LaunchFailureCause told =
-                agent.last(MessageCase.REDEEM_RESULT).getRedeemResult().getLaunch().getFailureCause();
+        LaunchFailureCause told = agent.last(MessageCase.REDEEM_RESULT)
+                .getRedeemResult()
+                .getLaunch()
+                .getFailureCause();
         InventoryEntry.Builder entry =
                 FakeAgent.entry("10", assignment.getSession(), InventoryEntry.State.STATE_ACTIVE).toBuilder();
         entry.setOpenResources(OpenResources.getDefaultInstance());

@@ -45,7 +45,9 @@ final class ExecLine {
                         codes.matcher(word).replaceAll(code -> Matcher.quoteReplacement(expand(code.group(), file))));
             }
         }
-        if (arguments.isEmpty() || arguments.get(0).contains("=") || arguments.get(0).startsWith("-")) {
+        if (arguments.isEmpty()
+                || arguments.get(0).contains("=")
+                || arguments.get(0).startsWith("-")) {
             throw new IllegalArgumentException("Exec names no program");
         }
         return arguments;

@@ -129,7 +129,10 @@ final class HostCatalog {
         List<String> arguments = ExecLine.arguments(file);
         String directory = file.text("Path");
         for (String program : ExecLine.programs(arguments)) {
-            if (paths.program(program.contains("/") ? Path.of(directory).resolve(program).toString() : program)
+            if (paths.program(
+                            program.contains("/")
+                                    ? Path.of(directory).resolve(program).toString()
+                                    : program)
                     .isEmpty()) {
                 throw new IllegalArgumentException("its program is not installed");
             }

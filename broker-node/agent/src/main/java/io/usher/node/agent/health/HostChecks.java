@@ -1,6 +1,5 @@
 package io.usher.node.agent.health;
 
-import java.util.Map;
 import io.usher.node.agent.config.AgentConfig;
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.logon.XrdpExtras;
@@ -14,6 +13,7 @@ import io.usher.proto.v1.HostCheckResult.Step;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;

@@ -25,10 +25,7 @@ final class RestartCheck {
 
     static HealthCheck of(Supplier<Set<Long>> daemons, Duration interval) {
         return new HealthCheck(
-                "updates",
-                interval,
-                CheckResult.passed("not checked in time"),
-                () -> probe(daemons.get()));
+                "updates", interval, CheckResult.passed("not checked in time"), () -> probe(daemons.get()));
     }
 
     private static CheckResult probe(Set<Long> daemons) {

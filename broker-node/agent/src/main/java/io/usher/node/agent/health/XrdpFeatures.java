@@ -1,11 +1,6 @@
 package io.usher.node.agent.health;
 
-import io.usher.node.agent.session.XrdpConfiguration;
 import com.google.common.collect.ImmutableMap;
-import java.util.function.Supplier;
-import java.util.function.Function;
-import java.util.Map;
-import java.io.IOException;
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.logon.XrdpExtras;
 import io.usher.node.agent.print.Printer;
@@ -14,11 +9,16 @@ import io.usher.node.agent.session.SessionScripts;
 import io.usher.node.agent.session.SessionSource;
 import io.usher.node.agent.session.SessionSourceException;
 import io.usher.node.agent.session.XIdleTime;
+import io.usher.node.agent.session.XrdpConfiguration;
 import io.usher.proto.v1.HostCheckResult.Step;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** What an xrdp host offers beyond a logon. Nothing here affects its health. */
 record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource sessions) {

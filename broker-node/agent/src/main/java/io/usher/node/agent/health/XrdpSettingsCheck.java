@@ -2,17 +2,17 @@ package io.usher.node.agent.health;
 
 import static io.usher.node.files.XrdpSettings.GLOBALS;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.nio.file.Path;
-import java.io.IOException;
 import io.usher.node.agent.session.XrdpConfiguration;
 import io.usher.node.files.XrdpSettings;
 import io.usher.proto.v1.HostCheckResult.Step;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Compares xrdp's files with what Usher relies on. */
 public final class XrdpSettingsCheck {
@@ -69,7 +69,9 @@ public final class XrdpSettingsCheck {
             warn("xrdp lets clients log on as root", SET_UP);
         }
         if (!files.openProxies().isEmpty()) {
-            warn("xrdp lets clients connect to other machines (" + String.join(", ", files.openProxies()) + ")", SET_UP);
+            warn(
+                    "xrdp lets clients connect to other machines (" + String.join(", ", files.openProxies()) + ")",
+                    SET_UP);
         }
         if (!files.listensOnlyOnLoopback()) {
             warn("port in xrdp.ini lets clients bypass the agent", "set port=tcp://127.0.0.1:3390, and restart xrdp");

@@ -1,8 +1,5 @@
 package io.usher.node.agent.health;
 
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.Optional;
 import io.usher.node.agent.session.BoundedCommand;
 import io.usher.node.agent.session.SessionSourceException;
 import io.usher.node.agent.session.XrdpConfiguration;
@@ -11,13 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finishes an upgrade of xrdp. Debian's package restarts nothing, since that would abandon all desktops. But the running
- * daemons load the new modules and programs for each client, and those of another version do not fit them.
+ * Finishes an upgrade of xrdp. Debian's package restarts nothing, since that would abandon all desktops. But the
+ * running daemons load the new modules and programs for each client, and those of another version do not fit them.
  */
 final class XrdpUpgrade {
     private static final Logger LOG = LoggerFactory.getLogger(XrdpUpgrade.class);

@@ -42,7 +42,8 @@ public final class SessionEnds {
                 .toList();
         endings.removeAll(over);
         over.stream()
-                .filter(ending -> ending.helper().state().filter(HelperState::hasCrashed).isPresent())
+                .filter(ending ->
+                        ending.helper().state().filter(HelperState::hasCrashed).isPresent())
                 .forEach(ending -> crashed.add(ending.session()));
         while (crashed.size() > HealthReport.MAX_CRASHED) {
             crashed.removeFirst();

@@ -1,15 +1,15 @@
 package io.usher.node.agent.logon;
 
 import io.usher.node.agent.session.XrdpConfiguration;
-import java.util.Optional;
-import java.util.List;
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
 import io.usher.proto.v1.PrepareLogonResponse;
 import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**

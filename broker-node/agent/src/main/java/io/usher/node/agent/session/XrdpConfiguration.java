@@ -2,13 +2,13 @@ package io.usher.node.agent.session;
 
 import static io.usher.node.files.XrdpSettings.GLOBALS;
 
-import java.util.regex.Pattern;
-import java.util.Optional;
-import java.util.List;
 import io.usher.node.files.XrdpSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**

@@ -63,7 +63,8 @@ record QuotaFiles(ControlGroups groups) {
         groups.systemUids().forEach(uid -> files.put(dropIn("user-" + uid + ".slice"), ""));
         for (long uid : isLimited ? groups.users() : List.<Long>of()) {
             // A new limit below what a user has would kill programs at once, so it waits.
-            String former = UserProcess.text(groups.slice(uid).resolve("memory.max")).strip();
+            String former =
+                    UserProcess.text(groups.slice(uid).resolve("memory.max")).strip();
             boolean isLowered = former.equals("max") || (!former.isEmpty() && Long.parseLong(former) > memory);
             if (isLowered && Unit.accountedBytes(groups.slice(uid)) > memory) {
                 files.put(
@@ -78,10 +79,14 @@ record QuotaFiles(ControlGroups groups) {
         // Any weight turns the controller on, which then divides busy processors by user and not by thread.
         StringBuilder text = new StringBuilder("[Slice]\nCPUWeight=100\n");
         if (quota.getCpuPercent() > 0) {
-            text.append("CPUQuota=").append(quota.getCpuPercent() * host.processors()).append("%\n");
+            text.append("CPUQuota=")
+                    .append(quota.getCpuPercent() * host.processors())
+                    .append("%\n");
         }
         long kernelTasks = Math.min(kernelLimit("threads-max"), kernelLimit("pid_max"));
-        text.append("TasksMax=").append(Math.min(quota.getTasks(), kernelTasks / 3)).append('\n');
+        text.append("TasksMax=")
+                .append(Math.min(quota.getTasks(), kernelTasks / 3))
+                .append('\n');
         if (quota.getMemoryPercent() < ALL) {
             // MemoryMax does not count swap.
             long swap = SWAP.matcher(Files.readString(groups.proc().resolve("meminfo")))
@@ -96,8 +101,8 @@ record QuotaFiles(ControlGroups groups) {
 
     /** These files give nothing after a first short read, which Files.readString begins with. */
     private long kernelLimit(String name) throws IOException {
-        return Long.parseLong(Files.readAllLines(groups.proc().resolve("sys/kernel/" + name))
-                .getFirst());
+        return Long.parseLong(
+                Files.readAllLines(groups.proc().resolve("sys/kernel/" + name)).getFirst());
     }
 
     private Path systemd() {

@@ -1,6 +1,5 @@
 package io.usher.node.agent.slice;
 
-import io.usher.proto.v1.UsersAnswer;
 import com.google.common.base.Stopwatch;
 import io.usher.node.agent.load.LoadSource;
 import io.usher.node.agent.session.SessionSourceException;
@@ -9,6 +8,7 @@ import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectRequest.Answer.Outcome;
 import io.usher.proto.v1.ConnectRequest.InventoryEntry;
 import io.usher.proto.v1.ConnectResponse.Question;
+import io.usher.proto.v1.UsersAnswer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -50,7 +50,9 @@ public final class UsageAnswers {
         if (question.getUsers().hasUsage() && measurement.isDone()) {
             measurement = start(() -> measure(inventory));
         }
-        return (question.getUsers().hasUsage() ? measurement : start(() -> endJobs(question.getUsers().getEndJobs())))
+        return (question.getUsers().hasUsage()
+                        ? measurement
+                        : start(() -> endJobs(question.getUsers().getEndJobs())))
                 .thenApply(answer -> answer.toBuilder().setId(question.getId()).build());
     }
 
@@ -83,7 +85,8 @@ public final class UsageAnswers {
         }
         return Answer.newBuilder()
                 .setOutcome(Outcome.OUTCOME_DONE)
-                .setUsers(UsersAnswer.newBuilder().setUsage(new UsageMeter(groups).measure(logind.openIds(), sessions, host.sample())));
+                .setUsers(UsersAnswer.newBuilder()
+                        .setUsage(new UsageMeter(groups).measure(logind.openIds(), sessions, host.sample())));
     }
 
     private Answer.Builder endJobs(String user) throws IOException, SessionSourceException, InterruptedException {

@@ -49,8 +49,8 @@ final class UsageMeter {
         long available = time.elapsed().toNanos() / 1_000 * host.processors();
         Map<Path, Long> used = cpuMicros(rows);
         used.replaceAll((group, micros) -> Math.max(0, micros - before.getOrDefault(group, 0L)));
-        Comparator<Entry> byShare = Comparator.comparingLong(entry ->
-                Math.max(entry.getCpuPermille(), entry.getMemoryBytes() * 1_000 / host.memoryTotalBytes()));
+        Comparator<Entry> byShare = Comparator.comparingLong(
+                entry -> Math.max(entry.getCpuPermille(), entry.getMemoryBytes() * 1_000 / host.memoryTotalBytes()));
         return HostUsage.newBuilder()
                 .addAllEntries(rows.entrySet().stream()
                         .map(row -> filled(row.getKey(), row.getValue(), used, available))

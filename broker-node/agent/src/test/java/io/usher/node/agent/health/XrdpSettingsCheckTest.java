@@ -50,9 +50,7 @@ class XrdpSettingsCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
             fork=true                | #fork=true                   | without fork=true in xrdp.ini
             use_fastpath=both        | use_fastpath=none            | browser tabs do not work
             tcp://127.0.0.1:3390     | tcp://.:3390 3391            | lets clients bypass the agent

@@ -2,7 +2,6 @@ package io.usher.node.agent.logon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import io.usher.proto.v1.PrepareLogonResponse;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class XrdpExtrasTest {
@@ -84,10 +84,13 @@ class XrdpExtrasTest {
         "'',      false, true"
     })
     void admitsWhomXrdpsGroupCheckAdmits(String group, boolean isAlwaysChecked, boolean isAdmitted) throws IOException {
-        write("etc/xrdp/sesman.ini", "[Security]\nTerminalServerUsers=%s\nAlwaysGroupCheck=%s\n".formatted(group, isAlwaysChecked));
+        write(
+                "etc/xrdp/sesman.ini",
+                "[Security]\nTerminalServerUsers=%s\nAlwaysGroupCheck=%s\n".formatted(group, isAlwaysChecked));
         FakeAccounts accounts = new FakeAccounts("vera", "otto");
 
-        assertThat(new XrdpExtras(root).admits(accounts.named("vera").orElseThrow(), accounts)).isEqualTo(isAdmitted);
+        assertThat(new XrdpExtras(root).admits(accounts.named("vera").orElseThrow(), accounts))
+                .isEqualTo(isAdmitted);
     }
 
     private void write(String file, String text) throws IOException {

@@ -1,6 +1,5 @@
 package io.usher.node.gateway.agentless;
 
-import java.util.Map;
 import com.google.common.cache.CacheBuilder;
 import io.usher.core.model.security.UserName;
 import io.usher.node.agent.Agent;
@@ -28,6 +27,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -152,7 +152,9 @@ final class ProxiedHost implements AutoCloseable {
                 () -> silences.get() < UNHEALTHY_SILENCES ? CheckResult.passed("responds") : silent);
         return new HostChecks(
                 new HealthMonitor(List.of(check, identity.healthCheck()), clock),
-                Map.of("features", () -> exporter.stream().map(HostExporter::status).toList()));
+                Map.of(
+                        "features",
+                        () -> exporter.stream().map(HostExporter::status).toList()));
     }
 
     /** Returns the name of the host in tickets. */

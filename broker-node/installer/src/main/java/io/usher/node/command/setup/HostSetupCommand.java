@@ -19,9 +19,9 @@ import picocli.CommandLine.Option;
         description = {
             "Set up the session helper, which opens published applications, on a host that lacks it.",
             "Run it as root on a host that was configured by hand, or whose setup is incomplete. It also adds the PDF"
-                    + " printer and the PAM rule for one-time passwords, corrects the keys of xrdp that Usher relies on,"
-                    + " and keeps xrdp from admitting root and from connecting to other machines. Open sessions stay;"
-                    + " new ones get the helper."
+                    + " printer and the PAM rule for one-time passwords, corrects the keys of xrdp that Usher relies"
+                    + " on, and keeps xrdp from admitting root and from connecting to other machines. Open sessions"
+                    + " stay; new ones get the helper."
         },
         footer = {"  usher host setup --dry-run", "  usher host setup", "  usher host setup --undo"})
 public final class HostSetupCommand extends SetupCommand {
@@ -37,10 +37,14 @@ public final class HostSetupCommand extends SetupCommand {
         XrdpFiles xrdp = new XrdpFiles(folders(), programs());
         PrintQueue printer = new PrintQueue(folders(), programs());
         if (undo) {
-            return new SetupPlan(
-                    Stream.of(printer.remove(), xrdp.removeHelperChannel(), xrdp.restoreProxies(), xrdp.restoreKeys(), sesman.uninstall())
-                            .flatMap(List::stream)
-                            .toList());
+            return new SetupPlan(Stream.of(
+                            printer.remove(),
+                            xrdp.removeHelperChannel(),
+                            xrdp.restoreProxies(),
+                            xrdp.restoreKeys(),
+                            sesman.uninstall())
+                    .flatMap(List::stream)
+                    .toList());
         }
         Path configuration = folders().configuration(Service.AGENT);
         if (agent().door().isEmpty()) {

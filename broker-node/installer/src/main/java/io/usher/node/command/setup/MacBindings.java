@@ -134,7 +134,8 @@ public record MacBindings(Path root) implements SetupStep {
         }
         try (Stream<Path> devices = Files.list(folder)) {
             return devices.filter(Files::isDirectory)
-                    .filter(device -> !SystemFiles.read(device.resolve("uevent")).contains("DEVTYPE="))
+                    .filter(device ->
+                            !SystemFiles.read(device.resolve("uevent")).contains("DEVTYPE="))
                     .sorted()
                     .map(device -> new Adapter(
                             device.getFileName().toString(),

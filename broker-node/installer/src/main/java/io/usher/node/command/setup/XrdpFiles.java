@@ -4,8 +4,8 @@ import static io.usher.node.agent.session.XrdpConfiguration.CHANNELS;
 import static io.usher.node.agent.session.XrdpConfiguration.HELPER_CHANNEL;
 import static io.usher.node.files.XrdpSettings.GLOBALS;
 
-import io.usher.node.agent.session.XrdpConfiguration;
 import io.usher.node.agent.health.XrdpKey;
+import io.usher.node.agent.session.XrdpConfiguration;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.NewJoinToken;
@@ -199,7 +199,8 @@ public record XrdpFiles(MachineFolders folders, SystemPrograms programs) {
     private XrdpSettings withRuntimeAccount(XrdpSettings present) {
         Path accounts = folders.etc("passwd");
         XrdpSettings changed = present;
-        if (Files.exists(accounts) && SystemFiles.read(accounts).lines().anyMatch(line -> line.startsWith(USER + ":"))) {
+        if (Files.exists(accounts)
+                && SystemFiles.read(accounts).lines().anyMatch(line -> line.startsWith(USER + ":"))) {
             for (String key : List.of("runtime_group", "runtime_user")) {
                 changed = changed.with(GLOBALS, key, files().runtime(key).or(() -> Optional.of(USER)));
             }

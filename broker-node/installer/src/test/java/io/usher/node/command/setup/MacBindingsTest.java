@@ -100,7 +100,9 @@ class MacBindingsTest {
     @Test
     void aNameThatOnlyTheAddressGivesIsRefused() throws IOException {
         adapter("lan", "52:54:00:ab:cd:02", "");
-        machine.file("etc/netplan/50-cloud-init.yaml", NETPLAN.replace("enp1s0", "lan").replace("cd:01", "cd:02"));
+        machine.file(
+                "etc/netplan/50-cloud-init.yaml",
+                NETPLAN.replace("enp1s0", "lan").replace("cd:01", "cd:02"));
 
         assertThatThrownBy(step::check).hasMessageContaining("has the MAC address of lan");
     }

@@ -1,6 +1,5 @@
 package io.usher.node.api.agent;
 
-import io.usher.proto.v1.UsersQuestion;
 import io.usher.core.command.EndJobs;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.model.host.Host;
@@ -18,6 +17,7 @@ import io.usher.proto.v1.EndJobsResponse;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.GetHostUsageRequest;
 import io.usher.proto.v1.GetHostUsageResponse;
+import io.usher.proto.v1.UsersQuestion;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,7 +26,9 @@ import java.util.function.Supplier;
 /** Asks an agent what the users of its host use, and has it end their detached jobs. */
 final class HostUsageCalls {
 
-    private static final Question USAGE = Question.newBuilder().setUsers(UsersQuestion.newBuilder().setUsage(true)).build();
+    private static final Question USAGE = Question.newBuilder()
+            .setUsers(UsersQuestion.newBuilder().setUsage(true))
+            .build();
 
     private HostUsageCalls() {}
 
@@ -46,7 +48,9 @@ final class HostUsageCalls {
         Supplier<HostId> host = checks.check("name", () -> Names.host(request.getName()));
         Supplier<UserName> user = checks.check("user", () -> new UserName(request.getUser()));
         EndJobs command = checks.result(() -> new EndJobs(host.get(), user.get()));
-        Question question = Question.newBuilder().setUsers(UsersQuestion.newBuilder().setEndJobs(request.getUser())).build();
+        Question question = Question.newBuilder()
+                .setUsers(UsersQuestion.newBuilder().setEndJobs(request.getUser()))
+                .build();
         return call.submit(command, request.getRequestId()).thenCompose(committed -> {
             EndJobsResponse response = EndJobsResponse.newBuilder()
                     .setHeader(call.header(committed))

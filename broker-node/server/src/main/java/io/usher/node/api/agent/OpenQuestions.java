@@ -98,14 +98,17 @@ final class OpenQuestions {
             case APPLICATIONS -> ask(question, registration.getListsApplications(), applications);
             // A simulated agent has no session host to check, and prepares no logons either.
             case CHECK_HOST -> ask(question, registration.getPreparesLogons(), applications);
-            case USERS -> ask(question, registration.getPreparesLogons(), question.getUsers().hasScreenLock() ? logons : applications);
+            case USERS ->
+                ask(
+                        question,
+                        registration.getPreparesLogons(),
+                        question.getUsers().hasScreenLock() ? logons : applications);
             case SHADOW ->
                 registration.getSharesScreens()
                         ? ask(question, true, shadows)
                         : CompletableFuture.completedFuture(failure(
                                 Outcome.OUTCOME_IMPOSSIBLE, "its host needs xrdp, and an agent with an RDP listener"));
-            case PREPARE_LOGON, QUESTION_NOT_SET ->
-                ask(question, registration.getPreparesLogons(), logons);
+            case PREPARE_LOGON, QUESTION_NOT_SET -> ask(question, registration.getPreparesLogons(), logons);
         };
     }
 

@@ -1,6 +1,5 @@
 package io.usher.node.api.agent;
 
-import io.usher.proto.v1.UsersQuestion;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import io.usher.core.model.LogTime;
@@ -13,6 +12,7 @@ import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectResponse.Question;
 import io.usher.proto.v1.GetScreenLockResponse;
+import io.usher.proto.v1.UsersQuestion;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,7 +26,9 @@ final class ScreenLockQuery {
 
     static CompletionStage<GetScreenLockResponse> run(
             Call call, List<BrokerAgents> brokers, SessionId id, Supplier<LogTime> now) {
-        Question question = Question.newBuilder().setUsers(UsersQuestion.newBuilder().setScreenLock(Names.of(id))).build();
+        Question question = Question.newBuilder()
+                .setUsers(UsersQuestion.newBuilder().setScreenLock(Names.of(id)))
+                .build();
         return call.read(
                         Freshness.LINEARIZABLE,
                         view -> view.session(id)
@@ -44,7 +46,8 @@ final class ScreenLockQuery {
         if (!AgentSearch.isFinal(answer)) {
             throw LogonGrpc.unavailable("host " + host, answer.getFailure());
         }
-        if (!answer.getUsers().hasLockAge() || !Durations.isValid(answer.getUsers().getLockAge())) {
+        if (!answer.getUsers().hasLockAge()
+                || !Durations.isValid(answer.getUsers().getLockAge())) {
             return NO_LOCK;
         }
         long age = Math.clamp(Durations.toMillis(answer.getUsers().getLockAge()), 0, now.epochMillis());

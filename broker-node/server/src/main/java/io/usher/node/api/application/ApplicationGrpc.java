@@ -97,8 +97,9 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
                 checks.violate("application", INVALID_ID);
             }
             HostId host = checks.required("host", () -> Names.host(request.getHost()));
-            return call.read(Freshness.LINEARIZABLE, view -> view.host(host)
-                            .map(found -> TemplateCatalogs.standInFor(view, found)))
+            return call.read(
+                            Freshness.LINEARIZABLE,
+                            view -> view.host(host).map(found -> TemplateCatalogs.standInFor(view, found)))
                     .thenCompose(found -> found.value()
                             .orElseThrow(() -> ApiException.of(Refusal.of(RefusalReason.HOST_NOT_FOUND, "host", host)))
                             .map(template -> storedIcon(template, request.getApplication()))
@@ -118,7 +119,10 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
 
     private CompletionStage<ByteString> icon(HostId host, String application, Deadline deadline) {
         return new HostSurvey(brokers.get())
-                .ask(host, ApplicationQuestion.newBuilder().setIconOf(application).build(), deadline)
+                .ask(
+                        host,
+                        ApplicationQuestion.newBuilder().setIconOf(application).build(),
+                        deadline)
                 .thenApply(answer -> answer.map(ApplicationAnswer::getIcon)
                         .orElseThrow(() -> ApiException.of(
                                 ErrorReason.ERROR_REASON_AGENT_UNAVAILABLE,

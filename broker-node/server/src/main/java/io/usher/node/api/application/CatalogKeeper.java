@@ -118,7 +118,8 @@ public final class CatalogKeeper {
     private boolean learn(WantedCatalog wanted, Host clone)
             throws ExecutionException, InterruptedException, IOException {
         Key key = wanted.key();
-        StoredCatalog.Builder catalog = catalogs.whole(key.pool(), key.template(), 0)
+        StoredCatalog.Builder catalog = catalogs
+                .whole(key.pool(), key.template(), 0)
                 .toCompletableFuture()
                 .get()
                 .orElse(StoredCatalog.getDefaultInstance())

@@ -99,9 +99,11 @@ record PoolCatalog(HostSurvey survey) {
     CompletionStage<Optional<ApplicationAnswer>> listOf(HostId host, ByteString digest, Deadline deadline) {
         ApplicationAnswer empty =
                 ApplicationAnswer.newBuilder().setDigest(digest).build();
-        return pages(host, empty, deadline).thenApply(found -> Optional.of(found)
-                .filter(list -> list.getEntriesList().stream().allMatch(ApplicationLists::isValid))
-                .filter(list -> ApplicationLists.digest(list.getEntriesList()).equals(digest)));
+        return pages(host, empty, deadline)
+                .thenApply(found -> Optional.of(found)
+                        .filter(list -> list.getEntriesList().stream().allMatch(ApplicationLists::isValid))
+                        .filter(list ->
+                                ApplicationLists.digest(list.getEntriesList()).equals(digest)));
     }
 
     /** Returns as much as the host sends within the limits. The digest shows whether that is all. */

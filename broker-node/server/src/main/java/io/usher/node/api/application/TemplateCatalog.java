@@ -28,8 +28,9 @@ final class TemplateCatalog {
         stored = whole.toBuilder().clearIcons().build();
         programs = new HashMap<>(stored.getProgramsMap());
         // Agents list only applications whose program is installed.
-        entries().forEach(entry ->
-                CommandProgram.of(entry.getCommandLine()).ifPresent(program -> programs.putIfAbsent(program, true)));
+        entries()
+                .forEach(entry -> CommandProgram.of(entry.getCommandLine())
+                        .ifPresent(program -> programs.putIfAbsent(program, true)));
     }
 
     long revision() {

@@ -22,9 +22,8 @@ final class LogonErrors {
                         "{asked} cannot answer at present: {detail}; try again",
                         Optional.of(Duration.ofMillis(250))),
                 "NO_HOST_CHECKS_PASSWORDS",
-                unmet(
-                        "no host of this site checks passwords; that needs a host that is up, with a current agent that"
-                                + " runs as root, has logon.check-passwords on, and finds its logon.pam-service"),
+                unmet("no host of this site checks passwords; that needs a host that is up, with a current agent that"
+                        + " runs as root, has logon.check-passwords on, and finds its logon.pam-service"),
                 "HOST_PREPARES_NO_LOGONS",
                 unmet("host {host} cannot prepare logons: {detail}; correct that on the host, or use an RDP client"),
                 "HOST_TLS_TOO_OLD",

@@ -39,7 +39,8 @@ public record LogonData(
 
     /** Returns the same logon from a known client. */
     public LogonData from(Client known) {
-        return new LogonData(domain, account, password, commandLine, keyboardLayout, needsWholeTiles, Optional.of(known));
+        return new LogonData(
+                domain, account, password, commandLine, keyboardLayout, needsWholeTiles, Optional.of(known));
     }
 
     /** Returns the same logon at a host that may need whole tiles. */
@@ -49,7 +50,8 @@ public record LogonData(
 
     /** The same with the credentials that the host has accepted through NLA. */
     LogonData as(WindowsAccount accepted, String itsPassword) {
-        return new LogonData(accepted.domain(), accepted.user(), itsPassword, commandLine, keyboardLayout, needsWholeTiles, client);
+        return new LogonData(
+                accepted.domain(), accepted.user(), itsPassword, commandLine, keyboardLayout, needsWholeTiles, client);
     }
 
     /** Without the password. */

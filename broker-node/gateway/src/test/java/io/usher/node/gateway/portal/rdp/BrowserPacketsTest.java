@@ -8,7 +8,6 @@ import static io.usher.node.gateway.portal.rdp.BrowserBytes.erectDomain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.Stream;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,9 +35,13 @@ class BrowserPacketsTest {
         Buffer sent = connectInitial().setUnsignedShortLE(CORE + 8, 1280).setUnsignedShortLE(CORE + 10, 720);
         LogonData tiled = LOGON.withWholeTiles(true);
 
-        assertThat(Stream.of(new ConnectionSequence(tiled, 1), new ConnectionSequence(tiled, 2), new ConnectionSequence(LOGON, 1))
+        assertThat(Stream.of(
+                                new ConnectionSequence(tiled, 1),
+                                new ConnectionSequence(tiled, 2),
+                                new ConnectionSequence(LOGON, 1))
                         .map(sequence -> sequence.pass(sent.copy()))
-                        .map(passed -> passed.getUnsignedShortLE(CORE + 8) + "x" + passed.getUnsignedShortLE(CORE + 10)))
+                        .map(passed ->
+                                passed.getUnsignedShortLE(CORE + 8) + "x" + passed.getUnsignedShortLE(CORE + 10)))
                 .containsExactly("1280x704", "1280x720", "1280x720");
     }
 
