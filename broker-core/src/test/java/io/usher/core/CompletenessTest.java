@@ -2,6 +2,7 @@ package io.usher.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.history.OutdatedClones;
 import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
 import io.usher.core.command.Refusal;
@@ -66,6 +67,7 @@ class CompletenessTest {
         Transcript.all().forEach(story -> new Narrator(broker -> broker, STORIES::hear).tell(story));
         // Enough to meet what is rare.
         LongStream.rangeClosed(1, 200).forEach(seed -> invent(new HistoryGenerator(seed)));
+        invent(OutdatedClones.generator(10));
     }
 
     private static void invent(HistoryGenerator generator) {

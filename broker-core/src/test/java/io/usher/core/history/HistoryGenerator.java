@@ -33,6 +33,7 @@ public final class HistoryGenerator {
     private final Chance chance;
     private final NavigableMap<Integer, Function<BrokerView, Command>> kinds = new TreeMap<>();
     private final Deque<Function<BrokerView, Command>> opening = new ArrayDeque<>();
+    private final Deque<Step> given = new ArrayDeque<>();
     private final Deque<Step> requested = new ArrayDeque<>();
     private LogPosition last = LogPosition.NONE;
     private LogTime clock = LogTime.ZERO;
@@ -65,8 +66,19 @@ public final class HistoryGenerator {
         }
     }
 
+    /** Begins with these steps. */
+    HistoryGenerator after(List<Step> steps) {
+        given.addAll(steps);
+        return this;
+    }
+
     /** The next step of a broker in this state. */
     public Step next(BrokerView view) {
+        if (!given.isEmpty()) {
+            clock = given.element().proposed();
+            last = given.element().position();
+            return given.remove();
+        }
         last = nextPosition(view);
         clock = nextTime();
         if (opening.isEmpty() && !requested.isEmpty() && chance.percent(6)) {

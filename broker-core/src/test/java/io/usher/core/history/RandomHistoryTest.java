@@ -81,6 +81,12 @@ class RandomHistoryTest {
     }
 
     @Test
+    void everythingHoldsAmongOutdatedClones() {
+        failureOf(NEW_SITE, OutdatedClones.generator(10)::next, STEPS, Invariants::all)
+                .ifPresent(Assertions::fail);
+    }
+
+    @Test
     void everythingHoldsInASiteThatHasRunForAWhile() {
         History before = new History(NEW_SITE, List.of());
         before.invent(new HistoryGenerator(3)::next, STEPS);

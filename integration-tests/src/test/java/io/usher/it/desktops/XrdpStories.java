@@ -57,7 +57,8 @@ class XrdpStories {
         awaitCheck("updates +ok(?s:.*)applications +ok(?s:.*)xrdp settings +ok .*\\ntab channel +ok");
         assertThat(site.host().type("cat /etc/pam.d/xrdp-sesman")).contains("pam_limits", "check-one-time-password");
         run("tab-application.mjs");
-        new PrintStories(site).anUploadedFileIsEditedAndPrintedUntilDownloadsAreBlocked();
+        site.afterStory(() -> site.usher("resource update editor --no-block-transfers --yes"));
+        run("print.mjs", site.newUser().name());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.usher.node.agent.health;
 
+import io.usher.node.agent.session.MountTable;
 import io.usher.proto.v1.HealthProblem.Cause;
 import java.io.File;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.usher.node.agent.health;
 
+import io.usher.node.agent.session.MountTable;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

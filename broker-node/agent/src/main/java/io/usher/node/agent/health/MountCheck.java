@@ -1,6 +1,7 @@
 package io.usher.node.agent.health;
 
-import io.usher.node.agent.health.MountTable.Mount;
+import io.usher.node.agent.session.MountTable;
+import io.usher.node.agent.session.MountTable.Mount;
 import io.usher.proto.v1.HealthProblem.Cause;
 import io.usher.proto.v1.HealthReport;
 import io.usher.proto.v1.HomeLocation;

@@ -1,5 +1,6 @@
 package io.usher.node.agent.logon;
 
+import io.usher.node.agent.session.MountTable;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Suppliers;
 import com.sun.jna.Function;
@@ -151,7 +152,7 @@ final class NssAccounts implements Accounts {
             return isCreatable(parent);
         }
         // Only the automounter can create folders in its own file system.
-        return Files.isWritable(parent) && !Files.getFileStore(parent).type().equals("autofs");
+        return Files.isWritable(parent) && !new MountTable(Path.of("/")).isAutomounter(parent.toString());
     }
 
     /** Only root can read the shadow file. */

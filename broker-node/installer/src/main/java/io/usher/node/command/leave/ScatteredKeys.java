@@ -1,6 +1,6 @@
 package io.usher.node.command.leave;
 
-import io.usher.node.agent.health.MountTable;
+import io.usher.node.agent.session.MountTable;
 import io.usher.node.files.XrdpSettings;
 import java.io.IOException;
 import java.nio.charset.Charset;

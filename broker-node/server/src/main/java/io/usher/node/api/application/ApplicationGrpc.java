@@ -111,7 +111,7 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
         });
     }
 
-    private CompletionStage<ByteString> storedIcon(TemplateCatalog.Key key, String application) {
+    private CompletionStage<ByteString> storedIcon(TemplateCatalog.CatalogKey key, String application) {
         return catalogs.whole(key.pool(), key.template(), 0)
                 .thenApply(stored -> stored.map(catalog -> catalog.getIconsOrDefault(application, ByteString.EMPTY))
                         .orElse(ByteString.EMPTY));

@@ -7,7 +7,7 @@ import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.MachineUse;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.agent.BrokerAgents;
-import io.usher.node.api.application.TemplateCatalog.Key;
+import io.usher.node.api.application.TemplateCatalog.CatalogKey;
 import io.usher.node.api.call.Calls;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
@@ -62,7 +62,7 @@ public final class CatalogKeeper {
     private final TemplateCatalogs catalogs;
     private final Supplier<List<BrokerAgents>> agents;
     private final Supplier<List<OtherBroker>> others;
-    private final Map<Key, Attempt> attempts = new HashMap<>();
+    private final Map<CatalogKey, Attempt> attempts = new HashMap<>();
 
     public CatalogKeeper(
             Calls calls,
@@ -92,9 +92,9 @@ public final class CatalogKeeper {
 
     /** A broker that replays its log must not forget the templates that it has yet to come to. */
     private void forgetUnwanted() throws ExecutionException, InterruptedException, IOException {
-        Set<Key> unwanted = new HashSet<>(catalogs.keys());
+        Set<CatalogKey> unwanted = new HashSet<>(catalogs.keys());
         unwanted.removeAll(keys(read(Freshness.LINEARIZABLE, WantedCatalog::all).value()));
-        for (Key key : unwanted) {
+        for (CatalogKey key : unwanted) {
             catalogs.remove(key);
         }
     }
@@ -117,7 +117,7 @@ public final class CatalogKeeper {
 
     private boolean learn(WantedCatalog wanted, Host clone)
             throws ExecutionException, InterruptedException, IOException {
-        Key key = wanted.key();
+        CatalogKey key = wanted.key();
         StoredCatalog.Builder catalog = catalogs
                 .whole(key.pool(), key.template(), 0)
                 .toCompletableFuture()
@@ -168,7 +168,7 @@ public final class CatalogKeeper {
         return isSame;
     }
 
-    private boolean copy(Key key) throws ExecutionException, InterruptedException, IOException {
+    private boolean copy(CatalogKey key) throws ExecutionException, InterruptedException, IOException {
         for (OtherBroker other : others.get()) {
             long known = catalogs.find(key).map(TemplateCatalog::revision).orElse(0L);
             Optional<StoredCatalog> newer = other.catalog(key.pool(), key.template(), known)
@@ -189,7 +189,7 @@ public final class CatalogKeeper {
                 .get();
     }
 
-    private static Set<Key> keys(List<WantedCatalog> wanted) {
+    private static Set<CatalogKey> keys(List<WantedCatalog> wanted) {
         return Set.copyOf(wanted.stream().map(WantedCatalog::key).toList());
     }
 }

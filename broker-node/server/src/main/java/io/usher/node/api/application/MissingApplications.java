@@ -12,7 +12,7 @@ import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.model.session.LaunchFailureCause;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.agent.FailureCauses;
-import io.usher.node.api.application.TemplateCatalog.Key;
+import io.usher.node.api.application.TemplateCatalog.CatalogKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -56,11 +56,11 @@ public record MissingApplications(TemplateCatalogs catalogs) implements FailureC
     private Function<Machine, Optional<Boolean>> presence(PoolId pool, List<Machine> templates, String commandLine) {
         String program = CommandProgram.of(commandLine).orElse("");
         String application = templates.stream()
-                .flatMap(template -> catalogs.find(new Key(pool, template)).stream())
+                .flatMap(template -> catalogs.find(new CatalogKey(pool, template)).stream())
                 .flatMap(catalog -> catalog.applicationOf(commandLine).stream())
                 .findFirst()
                 .orElse("");
-        return template -> catalogs.find(new Key(pool, template))
+        return template -> catalogs.find(new CatalogKey(pool, template))
                 .flatMap(catalog -> catalog.applicationOf(commandLine).isPresent()
                         ? Optional.of(true)
                         : catalog.has(program, application));

@@ -15,9 +15,9 @@ import java.util.Optional;
 final class TemplateCatalog {
 
     /** Pools do not share the catalog of a template, since one pool's hosts must not speak for another's. */
-    record Key(PoolId pool, Machine template) {
-        static Key of(StoredCatalog stored) {
-            return new Key(new PoolId(stored.getPool()), new Machine(stored.getTemplate()));
+    record CatalogKey(PoolId pool, Machine template) {
+        static CatalogKey of(StoredCatalog stored) {
+            return new CatalogKey(new PoolId(stored.getPool()), new Machine(stored.getTemplate()));
         }
     }
 

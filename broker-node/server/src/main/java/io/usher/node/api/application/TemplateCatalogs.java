@@ -8,7 +8,7 @@ import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.Rollout;
 import io.usher.core.model.power.TemplateVersion;
 import io.usher.core.state.BrokerView;
-import io.usher.node.api.application.TemplateCatalog.Key;
+import io.usher.node.api.application.TemplateCatalog.CatalogKey;
 import io.usher.node.files.AtomicFile;
 import io.usher.proto.v1.StoredCatalog;
 import java.io.IOException;
@@ -36,7 +36,7 @@ public final class TemplateCatalogs {
 
     private final Path directory;
     private final Executor disk;
-    private final Map<Key, TemplateCatalog> known = new ConcurrentHashMap<>();
+    private final Map<CatalogKey, TemplateCatalog> known = new ConcurrentHashMap<>();
 
     /** Knows nothing until {@link #load}. */
     public TemplateCatalogs(Path storage, Executor disk) {
@@ -53,7 +53,7 @@ public final class TemplateCatalogs {
             for (Path file : files) {
                 Optional<StoredCatalog> stored = read(file);
                 if (stored.isPresent()) {
-                    known.put(Key.of(stored.get()), new TemplateCatalog(stored.get()));
+                    known.put(CatalogKey.of(stored.get()), new TemplateCatalog(stored.get()));
                 } else if (Files.isRegularFile(file)) {
                     Files.delete(file);
                 }
@@ -63,22 +63,22 @@ public final class TemplateCatalogs {
 
     /** Returns the catalog with its icons, if it is newer than the revision. */
     public CompletionStage<Optional<StoredCatalog>> whole(PoolId pool, Machine template, long revision) {
-        Key key = new Key(pool, template);
+        CatalogKey key = new CatalogKey(pool, template);
         return find(key).filter(found -> found.revision() > revision).isPresent()
                 ? CompletableFuture.supplyAsync(() -> read(fileOf(key)), disk)
                 : CompletableFuture.completedFuture(Optional.empty());
     }
 
-    Optional<TemplateCatalog> find(Key key) {
+    Optional<TemplateCatalog> find(CatalogKey key) {
         return Optional.ofNullable(known.get(key));
     }
 
-    Set<Key> keys() {
+    Set<CatalogKey> keys() {
         return Set.copyOf(known.keySet());
     }
 
     /** Returns the template that answers for a host whose clone is switched off, or is yet to be created. */
-    static Optional<Key> standInFor(BrokerView view, Host host) {
+    static Optional<CatalogKey> standInFor(BrokerView view, Host host) {
         if (!host.isFromTemplate() || host.isUp() || host.isLost()) {
             return Optional.empty();
         }
@@ -86,19 +86,19 @@ public final class TemplateCatalogs {
         return host.cloned()
                 .map(HostClone::template)
                 .or(() -> rollout.inUse().findFirst().map(TemplateVersion::template))
-                .map(template -> new Key(host.pool(), template));
+                .map(template -> new CatalogKey(host.pool(), template));
     }
 
     /** Blocks on the disk. */
     void put(StoredCatalog stored) throws IOException {
-        Key key = Key.of(stored);
+        CatalogKey key = CatalogKey.of(stored);
         Files.createDirectories(directory);
         AtomicFile.replaceDurably(fileOf(key), temporary -> Files.write(temporary, stored.toByteArray()));
         known.put(key, new TemplateCatalog(stored));
     }
 
     /** Blocks on the disk. */
-    void remove(Key key) throws IOException {
+    void remove(CatalogKey key) throws IOException {
         known.remove(key);
         Files.deleteIfExists(fileOf(key));
     }
@@ -106,7 +106,7 @@ public final class TemplateCatalogs {
     private Optional<StoredCatalog> read(Path file) {
         try {
             return Optional.of(StoredCatalog.parseFrom(Files.readAllBytes(file)))
-                    .filter(stored -> fileOf(Key.of(stored)).equals(file));
+                    .filter(stored -> fileOf(CatalogKey.of(stored)).equals(file));
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("cannot read {}; a clone or another broker will replace it: {}", file, e.toString());
             return Optional.empty();
@@ -114,7 +114,7 @@ public final class TemplateCatalogs {
     }
 
     /** The two ids can be too long for a file name. */
-    private Path fileOf(Key key) {
+    private Path fileOf(CatalogKey key) {
         return directory.resolve(Hashing.sha256()
                 .hashString(key.pool() + " " + key.template(), StandardCharsets.UTF_8)
                 .toString());

@@ -8,7 +8,7 @@ import io.usher.core.model.power.MachineUse;
 import io.usher.core.model.power.TemplateVersion;
 import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.state.BrokerView;
-import io.usher.node.api.application.TemplateCatalog.Key;
+import io.usher.node.api.application.TemplateCatalog.CatalogKey;
 import io.usher.node.wire.ApplicationLists;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param sources the running clones that can tell, unused ones first
  * @param commandLines of the applications that are published from its pool
  */
-record WantedCatalog(Key key, List<Host> sources, List<String> commandLines) {
+record WantedCatalog(CatalogKey key, List<Host> sources, List<String> commandLines) {
     private static final int MAX_CATALOGS = 128;
 
     /** Returns the versions in use, then the previous ones and the older ones that still have clones. */
@@ -56,7 +56,7 @@ record WantedCatalog(Key key, List<Host> sources, List<String> commandLines) {
         return Stream.concat(known, clones.stream().map(WantedCatalog::templateOf))
                 .distinct()
                 .map(template ->
-                        new WantedCatalog(new Key(pool.id(), template), sources(clones, template), commandLines))
+                        new WantedCatalog(new CatalogKey(pool.id(), template), sources(clones, template), commandLines))
                 .toList();
     }
 

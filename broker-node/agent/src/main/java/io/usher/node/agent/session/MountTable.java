@@ -1,4 +1,4 @@
-package io.usher.node.agent.health;
+package io.usher.node.agent.session;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,17 +40,17 @@ public final class MountTable {
      *
      * @param source the folder of its file system that it shows
      */
-    record Mount(String device, String source, String point, String type, List<String> options) {
-        boolean isAutomounter() {
+    public record Mount(String device, String source, String point, String type, List<String> options) {
+        public boolean isAutomounter() {
             return type.equals("autofs");
         }
 
         /** Whether the automounter has yet to mount a file system at this very point. */
-        boolean isWaiting() {
+        public boolean isWaiting() {
             return isAutomounter() && options.contains("direct");
         }
 
-        boolean isNetwork() {
+        public boolean isNetwork() {
             return NETWORK_TYPES.contains(type);
         }
     }
@@ -74,7 +74,7 @@ public final class MountTable {
     }
 
     /** Returns the mount that shows a folder; empty in a chroot, whose root is not listed. */
-    Optional<Mount> of(String folder) {
+    public Optional<Mount> of(String folder) {
         String resolved = resolved(folder);
         return mounts.stream()
                 .filter(mount -> isWithin(resolved, mount.point()))
@@ -88,7 +88,12 @@ public final class MountTable {
                 .isPresent();
     }
 
-    boolean isMounted(String point) {
+    /** Whether a folder belongs to the automounter itself. */
+    public boolean isAutomounter(String folder) {
+        return of(folder).filter(Mount::isAutomounter).isPresent();
+    }
+
+    public boolean isMounted(String point) {
         String resolved = resolved(point);
         return mounts.stream().anyMatch(mount -> mount.point().equals(resolved));
     }
@@ -134,18 +139,18 @@ public final class MountTable {
     }
 
     /** Whether it is the other folder, or below it. */
-    static boolean isWithin(String folder, String other) {
+    public static boolean isWithin(String folder, String other) {
         return (folder + "/").startsWith(other.endsWith("/") ? other : other + "/");
     }
 
     /** Both fstab and the kernel write a space as \040. */
-    static String unescaped(String field) {
+    public static String unescaped(String field) {
         return OCTAL.matcher(field)
                 .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8))));
     }
 
     /** Returns none for a missing file. Comments may be in any encoding. */
-    static List<String> lines(Path file) throws IOException {
+    public static List<String> lines(Path file) throws IOException {
         return Files.isRegularFile(file)
                 ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
                         .lines()
