@@ -46,11 +46,15 @@ class TemplateStories {
         List<String> foreign = addForeignContainers(nest);
         nest.followPageUpTo("machinectl clone");
         site.afterStory(() -> site.usher("resource delete on-demand --yes"));
-        site.usher("pool update lab --max-machines 2 --stop-delay 0s --yes");
+        // A busy lab must not count as an overloaded clone, for which the pool would create another.
+        site.usher("pool update lab --max-machines 2 --counters sessions --yes");
+        until("the trial clone has listed its applications", this::listsMousepad);
+        site.usher("pool update lab --stop-delay 0s --yes");
         until(
                 "the trial has passed, and its clone is gone",
                 () -> status().hasCurrent() && status().getMachineCount() == 0);
         assertThat(nest.files()).isEqualTo(foreign);
+        assertThat(listsMousepad()).as("the applications are known without a clone").isTrue();
         site.usher("pool update lab --stop-delay 15m");
 
         RunningScript browser = clickAndKillThePrimary(nest, user, foreign);
@@ -72,6 +76,10 @@ class TemplateStories {
         removeTemplate();
         assertThat(nest.files()).isEqualTo(foreign);
         nest.server().type("ls " + MACHINES + "{lab-{001,002-0badc0de}/precious," + TEMPLATE + "/etc/usher/sealed}");
+    }
+
+    private boolean listsMousepad() {
+        return site.attempt("pool applications lab").output().contains("Mousepad");
     }
 
     /** The console sets the new version, and the page's last command then finds it set. */

@@ -1,5 +1,6 @@
 package io.usher.node.api.application;
 
+import java.util.Optional;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Refusal;
@@ -12,6 +13,7 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.Icon;
 import io.usher.core.model.resource.ResourceSettings;
+import io.usher.node.api.application.TemplateCatalog.CatalogKey;
 import io.usher.node.api.agent.BrokerAgents;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
@@ -68,6 +70,9 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
         }
     }
 
+    /** @param template answers in place of the host; empty if the host answers itself */
+    private record IconSource(Optional<CatalogKey> template) {}
+
     /** Creates the service; {@code brokers} supplies all brokers of the site at present, including this one. */
     public ApplicationGrpc(Calls calls, Supplier<List<BrokerAgents>> brokers, TemplateCatalogs catalogs) {
         this.calls = calls;
@@ -99,9 +104,10 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
             HostId host = checks.required("host", () -> Names.host(request.getHost()));
             return call.read(
                             Freshness.LINEARIZABLE,
-                            view -> view.host(host).map(found -> TemplateCatalogs.standInFor(view, found)))
+                            view -> view.host(host).map(found -> new IconSource(TemplateCatalogs.standInFor(view, found))))
                     .thenCompose(found -> found.value()
                             .orElseThrow(() -> ApiException.of(Refusal.of(RefusalReason.HOST_NOT_FOUND, "host", host)))
+                            .template()
                             .map(template -> storedIcon(template, request.getApplication()))
                             .orElseGet(() -> icon(host, request.getApplication(), within(call, ICON_TIMEOUT)))
                             .thenApply(png -> GetApplicationIconResponse.newBuilder()
@@ -111,7 +117,7 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
         });
     }
 
-    private CompletionStage<ByteString> storedIcon(TemplateCatalog.CatalogKey key, String application) {
+    private CompletionStage<ByteString> storedIcon(CatalogKey key, String application) {
         return catalogs.whole(key.pool(), key.template(), 0)
                 .thenApply(stored -> stored.map(catalog -> catalog.getIconsOrDefault(application, ByteString.EMPTY))
                         .orElse(ByteString.EMPTY));
