@@ -27,7 +27,9 @@ await withPage(async (page) => {
 
   await page.waitForFunction(isLight, [600, 280]);
   await page.mouse.click(600, 320);
-  await page.keyboard.type("lp Uploads/letter.pdf\n");
+  await page.keyboard.type("lp ");
+  await page.keyboard.press("Shift+U");
+  await page.keyboard.type("ploads/letter.pdf\n");
   assert.deepEqual(await download(page, "Download PDF"), PDF);
 
   await page.getByRole("button", { name: "Download a file" }).click();

@@ -71,7 +71,9 @@ class PackageStories {
     }
 
     private void assertHostIsRestored() {
-        assertThat(site.host().type(InstalledSite.SESMAN)).isEqualTo(site.originalSesman());
+        // Newer versions of xrdp need this key, with or without Usher.
+        assertThat(site.host().type(InstalledSite.SESMAN).replace("\nSessionSockdirGroup=xrdp\n", "\n"))
+                .isEqualTo(site.originalSesman());
         assertThat(site.host().type(PRINTING)).doesNotContain("usher");
     }
 
