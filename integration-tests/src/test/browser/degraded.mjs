@@ -70,6 +70,12 @@ async function explainAMissingHomeAndAShutdown(page, browser) {
   await onHost('mv "/home/$1.away" "/home/$1"', user);
   await page.getByRole("button", { name: "Try again" }).click();
   await workAtTheDesktop(page);
+  // Until then, the brokers take a session that ends for one that never started.
+  const sessions = () => usher("session", "list", "--user", user, "--output=json");
+  const isReported = async () => (await sessions()).stdout.includes('"xrdp-');
+  for (const deadline = Date.now() + 60_000; !await isReported(); await pause(200)) {
+    assert.ok(Date.now() < deadline, "the agent reports the desktop");
+  }
   // A lab machine cannot boot twice. A shutdown stops these together too.
   await onHost('systemctl stop usher-agent xrdp "user-$(id -u "$1").slice" && systemctl start xrdp usher-agent', user);
   await page.getByText("The remote computer was shut down or restarted").waitFor();
