@@ -1,4 +1,4 @@
-// A connected user works on through an upgrade of xrdp, and the next one fits its window with the new version: XrdpStories.
+// A user works on through an upgrade of xrdp, and the next desktop fits its window: XrdpStories.
 import assert from "node:assert/strict";
 import { setTimeout as pause } from "node:timers/promises";
 import { copyBothWays } from "./clipboard-samples.mjs";
