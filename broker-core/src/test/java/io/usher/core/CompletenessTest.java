@@ -2,7 +2,6 @@ package io.usher.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.usher.core.history.OutdatedClones;
 import io.usher.core.command.Answer;
 import io.usher.core.command.Command;
 import io.usher.core.command.Refusal;
@@ -12,6 +11,7 @@ import io.usher.core.event.Event;
 import io.usher.core.event.HostChange;
 import io.usher.core.event.SessionChange;
 import io.usher.core.history.HistoryGenerator;
+import io.usher.core.history.OutdatedClones;
 import io.usher.core.model.broker.LeadCause;
 import io.usher.core.model.decision.DecisionRule;
 import io.usher.core.model.decision.LimitKind;

@@ -57,7 +57,11 @@ final class RandomSettings {
 
     private Object value(Message.Builder object, FieldDescriptor field) {
         return switch (field.getJavaType()) {
-            case INT -> oneOf(List.of(0, 1, 2, 30, 80, 100, 250));
+            case INT ->
+                oneOf(
+                        field.getName().equals("user_task_limit")
+                                ? List.of(250, 500, 4_000)
+                                : List.of(0, 1, 2, 30, 80, 100, 250));
             case BOOLEAN -> random.nextBoolean();
             case ENUM -> oneOf(field.getEnumType().getValues().stream().skip(1).toList());
             case MESSAGE -> message(object.newBuilderForField(field));

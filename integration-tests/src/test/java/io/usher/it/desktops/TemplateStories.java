@@ -54,7 +54,9 @@ class TemplateStories {
                 "the trial has passed, and its clone is gone",
                 () -> status().hasCurrent() && status().getMachineCount() == 0);
         assertThat(nest.files()).isEqualTo(foreign);
-        assertThat(listsMousepad()).as("the applications are known without a clone").isTrue();
+        assertThat(listsMousepad())
+                .as("the applications are known without a clone")
+                .isTrue();
         site.usher("pool update lab --stop-delay 15m");
 
         RunningScript browser = clickAndKillThePrimary(nest, user, foreign);

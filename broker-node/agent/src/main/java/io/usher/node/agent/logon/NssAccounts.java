@@ -1,6 +1,5 @@
 package io.usher.node.agent.logon;
 
-import io.usher.node.agent.session.MountTable;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Suppliers;
 import com.sun.jna.Function;
@@ -13,6 +12,7 @@ import com.sun.jna.Pointer;
 import com.sun.jna.ptr.IntByReference;
 import com.sun.jna.ptr.PointerByReference;
 import io.usher.core.model.security.SiteDomain;
+import io.usher.node.agent.session.MountTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

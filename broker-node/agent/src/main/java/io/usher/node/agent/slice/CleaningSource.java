@@ -36,8 +36,8 @@ final class CleaningSource implements ForwardingSource {
     private static final class Tracked {
         final ObservedSession session;
         final Cleanup cleanup;
-        volatile boolean isOrdered;
-        Optional<Duration> started = Optional.empty();
+        private volatile boolean isOrdered;
+        private Optional<Duration> started = Optional.empty();
 
         Tracked(ObservedSession session, Cleanup cleanup) {
             this.session = session;

@@ -1,6 +1,5 @@
 package io.usher.node.api.application;
 
-import java.util.Optional;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Refusal;
@@ -13,8 +12,8 @@ import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.Icon;
 import io.usher.core.model.resource.ResourceSettings;
-import io.usher.node.api.application.TemplateCatalog.CatalogKey;
 import io.usher.node.api.agent.BrokerAgents;
+import io.usher.node.api.application.TemplateCatalog.CatalogKey;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.error.ApiException;
@@ -40,6 +39,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -104,7 +104,8 @@ public final class ApplicationGrpc extends ApplicationServiceGrpc.ApplicationSer
             HostId host = checks.required("host", () -> Names.host(request.getHost()));
             return call.read(
                             Freshness.LINEARIZABLE,
-                            view -> view.host(host).map(found -> new IconSource(TemplateCatalogs.standInFor(view, found))))
+                            view -> view.host(host)
+                                    .map(found -> new IconSource(TemplateCatalogs.standInFor(view, found))))
                     .thenCompose(found -> found.value()
                             .orElseThrow(() -> ApiException.of(Refusal.of(RefusalReason.HOST_NOT_FOUND, "host", host)))
                             .template()
