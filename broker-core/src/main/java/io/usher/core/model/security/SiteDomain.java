@@ -98,6 +98,7 @@ public record SiteDomain(String name, String shortName) {
         return NAME.matcher(text).matches()
                 && text.length() <= DomainAlias.MAX_LENGTH
                 && text.chars().noneMatch(c -> c >= 0x80 && c < 0xA0)
+                && text.codePoints().noneMatch(c -> Character.getType(c) == Character.SURROGATE)
                 && NameForm.isVisible(text)
                 && NameForm.spelling(text).equals(text);
     }
