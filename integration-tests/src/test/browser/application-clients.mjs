@@ -41,8 +41,9 @@ export class Tab {
   }
 
   // The launcher does not update its tiles while it is open.
-  holdTiles() {
-    return this.showTiles();
+  async holdTiles() {
+    await this.showTiles();
+    this.heldLink = await this.page.getByRole("link", { name: "Calculator", exact: true }).evaluate(({ href }) => href);
   }
 
   choose(name) {
@@ -55,8 +56,9 @@ export class Tab {
     await this.awaitConnected();
   }
 
+  // The end of a session closes the launcher, but another tab would still have the link.
   async chooseStale(name) {
-    await this.choose(name);
+    await (await this.page.locator("#launcher").isVisible() ? this.choose(name) : this.page.goto(this.heldLink));
     await this.page.getByRole("heading", { name: "No longer running" }).waitFor();
   }
 
