@@ -38,7 +38,7 @@ final class AgentAnswers {
 
     /**
      * A later inventory without news is not in the log, and gets the same answer if that has no orders. The files of
-     * the host come from a later read.
+     * the host and the quota of its users come from a later read.
      */
     private static boolean isAnswerOrRepetition(ConnectResponse.InventoryTaken taken, Message logged) {
         return logged instanceof ConnectResponse.InventoryTaken first
@@ -47,6 +47,7 @@ final class AgentAnswers {
                 && taken.toBuilder()
                         .setEpoch(first.getEpoch())
                         .clearFiles()
+                        .clearUserQuota()
                         .build()
                         .equals(first);
     }
