@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import io.usher.core.model.pool.UserQuota;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.ConnectResponse.RedeemResult;
 import io.usher.proto.v1.Host;
@@ -101,6 +102,8 @@ final class Responses {
 
     private static Pool withoutCounts(Pool pool) {
         return pool.toBuilder()
+                // A broker of the previous release does not name this default.
+                .setUserTaskLimit(pool.getUserTaskLimit() == 0 ? UserQuota.DEFAULT_TASKS : pool.getUserTaskLimit())
                 .clearHostCount()
                 .clearSessionCount()
                 .clearSeatCount()
