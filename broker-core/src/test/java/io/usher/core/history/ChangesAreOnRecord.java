@@ -20,6 +20,7 @@ final class ChangesAreOnRecord implements Invariant {
         List<AuditEntry> before = t.before().security().audit();
         List<AuditEntry> after = t.after().security().audit();
         boolean isChange = !t.step().command().isExemptFromAudit()
+                && !t.isRepeated()
                 && t.outcome().reply() instanceof Answer
                 && (!t.outcome().events().isEmpty() || t.step().command() instanceof EndJobs);
         if (!isChange) {
