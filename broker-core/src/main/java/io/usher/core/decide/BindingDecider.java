@@ -16,6 +16,7 @@ import io.usher.core.event.Event.BindingRemoved;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostBinding;
+import io.usher.core.model.host.HostFiles;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
 import io.usher.core.state.BrokerView;
@@ -96,7 +97,7 @@ final class BindingDecider {
         view.bindings().find(command.host()).ifPresent(binding -> events.add(new BindingRemoved(binding.host())));
         if (!command.cleaned() && !view.sessionsOn(command.host()).isEmpty()) {
             // The owner may be on the way, and arrive without a binding.
-            OwnersFiles.noteUse(view, command.host(), events);
+            OwnersFiles.noteUse(view, command.host(), HostFiles::perhapsOf, events);
         }
         cleaned.ifPresent(
                 host -> events.add(OwnersFiles.changed(host.with(host.files().released(context.position())))));

@@ -7,6 +7,8 @@ import io.usher.core.event.HostChange;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostBinding;
+import io.usher.core.model.host.HostFiles;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.power.PowerState;
@@ -19,6 +21,11 @@ import java.util.List;
 /** Notes that a dedicated host has its owner's files, whichever command shows that the owner was there. */
 final class OwnersFiles {
 
+    /** What the owner of a binding does to the files of its host. */
+    interface Use {
+        HostFiles apply(HostFiles files, HostBinding binding);
+    }
+
     private OwnersFiles() {}
 
     /** The ruling with the changes of files that follow from its events. */
@@ -29,7 +36,7 @@ final class OwnersFiles {
         List<Event> events = new ArrayList<>(ruling.events());
         for (Event event : ruling.events()) {
             if (event instanceof Event.SessionChanged changed && isArrival(changed.session())) {
-                noteUse(view, changed.session().host(), events);
+                noteUse(view, changed.session().host(), HostFiles::of, events);
             } else if (event instanceof Event.SiteChanged changed && beginsToKeep(view, changed.site())) {
                 view.hosts().forEach(host -> noteAtUpgrade(view, host, events));
             }
@@ -37,12 +44,12 @@ final class OwnersFiles {
         return new Ruling(ruling.reply(), events, ruling.audit());
     }
 
-    /** Adds the event for a host that its owner uses. */
-    static void noteUse(BrokerView view, HostId id, List<Event> events) {
+    /** Adds the event for a host that its owner uses, or may use. */
+    static void noteUse(BrokerView view, HostId id, Use use, List<Event> events) {
         view.host(id)
                 .filter(host -> view.featureLevel().covers(FeatureLevel.KEPT_MACHINES))
                 .filter(host -> !host.isWrongKind(pool(view, host).settings(), view.featureLevel()))
-                .ifPresent(host -> note(view, ChangedHosts.after(host, events), events));
+                .ifPresent(host -> note(view, ChangedHosts.after(host, events), use, events));
     }
 
     private static boolean isArrival(Session session) {
@@ -60,7 +67,7 @@ final class OwnersFiles {
         if (host.powerState() == PowerState.ABSENT) {
             return;
         }
-        note(view, host, events);
+        note(view, host, HostFiles::of, events);
         Pool pool = pool(view, host);
         if (host.isPersonal() && pool.rollout().restored() && !view.bindings().isInForce(pool, host.id())) {
             events.add(changed(host.with(host.files().doubted())));
@@ -68,13 +75,13 @@ final class OwnersFiles {
     }
 
     /** A pool that resets its hosts after each session keeps nothing for their owners. */
-    private static void note(BrokerView view, Host host, List<Event> events) {
+    private static void note(BrokerView view, Host host, Use use, List<Event> events) {
         Pool pool = pool(view, host);
         view.bindings()
                 .find(host.id())
                 .filter(binding -> view.bindings().isInForce(pool, host.id()))
                 .filter(binding -> !pool.settings().powerPolicy().resetAfterLogOff())
-                .map(host.files()::of)
+                .map(binding -> use.apply(host.files(), binding))
                 .filter(files -> !files.equals(host.files()))
                 .ifPresent(files -> events.add(changed(host.with(files))));
     }

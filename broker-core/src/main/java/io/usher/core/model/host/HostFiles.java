@@ -23,6 +23,11 @@ public record HostFiles(
         return owner.equals(Optional.of(binding.owner())) ? this : of(binding.owner(), next(binding.changed()));
     }
 
+    /** The owner may have used the host. As a guess, this yields to what an agent knows from a lost history. */
+    public HostFiles perhapsOf(HostBinding binding) {
+        return owner.equals(Optional.of(binding.owner())) ? this : of(binding.owner(), revision + 1);
+    }
+
     public HostFiles of(BindingOwner newOwner, long newRevision) {
         return new HostFiles(true, Optional.of(newOwner), newRevision, false, remembered);
     }
