@@ -139,7 +139,9 @@ public final class HealthMapping {
     /** Returns what an administrator can do. It is not stored, so that later releases can improve it. */
     public static String remedy(Cause cause) {
         return switch (cause) {
-            case CAUSE_RDP_SERVER_DOWN -> "start it on the host: 'systemctl restart xrdp'";
+            // A restart would end the desktops that keep an upgraded xrdp from being restarted.
+            case CAUSE_RDP_SERVER_DOWN ->
+                "start it on the host: 'systemctl start xrdp'; after its upgrade, ask the users to log off";
             case CAUSE_RDP_SERVER_UNRESPONSIVE -> "check the host's load and its RDP server: 'journalctl -u xrdp'";
             case CAUSE_SESSION_MANAGER_DOWN -> "start it on the host: 'systemctl start xrdp-sesman xrdp'";
             case CAUSE_SESSION_MANAGER_UNRESPONSIVE ->
