@@ -10,7 +10,10 @@ import io.usher.core.model.host.ActionKind;
 import io.usher.core.model.host.ActionState;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
+import io.usher.core.state.StateImage;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -18,12 +21,20 @@ import java.util.stream.Stream;
 /** What becomes of an action is known once and never changes, and it is true. None that is pending is forgotten. */
 final class ActionsAreSettledOnce implements Invariant {
 
+    /** By the time of the report, the user may have left the session, which then waits for the next arrival. */
+    private final Set<ActionId> withUser = new HashSet<>();
+
     @Override
     public void check(Transition t) {
         SortedMap<ActionId, Action> before = new TreeMap<>();
         t.before().actions().forEach(action -> before.put(action.id(), action));
         SortedMap<ActionId, Action> after = new TreeMap<>();
         t.after().actions().forEach(action -> after.put(action.id(), action));
+        Stream.concat(
+                        before.values().stream().filter(Action::isPending),
+                        t.events(ActionChanged.class).stream().map(ActionChanged::action))
+                .filter(action -> hasUser(action, t.before()) || hasUser(action, t.after()))
+                .forEach(action -> withUser.add(action.id()));
         t.events(ActionChanged.class).forEach(event -> {
             Action action = event.action();
             Optional<Action> known = Optional.ofNullable(before.get(action.id()));
@@ -44,21 +55,24 @@ final class ActionsAreSettledOnce implements Invariant {
     }
 
     /** Whatever is done shows, but for a message. */
-    private static void requireTrue(Action action, Transition t) {
+    private void requireTrue(Action action, Transition t) {
         if (action.kind().endsSession()) {
             assertThat(session(action, t).map(Session::state)).contains(SessionState.ENDED);
         } else if (action.kind() == ActionKind.REBOOT) {
             assertThat(t.events(HostChanged.class))
                     .anyMatch(event -> event.host().id().equals(action.host()));
         } else {
-            // The report that tells of it may tell too that the user has left the session, which waits for the next
-            // arrival then.
-            assertThat(Stream.of(t.before(), t.after())
-                            .flatMap(state ->
-                                    Transition.session(state, action.session().orElseThrow()).stream()))
-                    .as("the session of %s", action.id())
-                    .anyMatch(session -> session.state() != SessionState.PENDING);
+            assertThat(withUser)
+                    .as("actions whose user has been in the session")
+                    .contains(action.id());
         }
+    }
+
+    private static boolean hasUser(Action action, StateImage image) {
+        return action.session()
+                .flatMap(id -> Transition.session(image, id))
+                .filter(session -> session.state() != SessionState.PENDING)
+                .isPresent();
     }
 
     private static void requireAlive(Action action, Transition t) {

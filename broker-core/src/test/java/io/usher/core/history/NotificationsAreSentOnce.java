@@ -73,9 +73,10 @@ final class NotificationsAreSentOnce implements Invariant {
 
     private static int measure(StateImage image, NotificationCondition condition) {
         if (condition.measure().countsGateways()) {
-            // Those of histories have no certificates.
             return (int) image.security().gateways().stream()
-                    .filter(gateway -> condition.measure() == NotificationMeasure.DOWN_GATEWAYS && !gateway.isUp())
+                    .filter(gateway -> condition.measure() == NotificationMeasure.DOWN_GATEWAYS
+                            ? !gateway.isUp()
+                            : !gateway.expiringCertificates(image.now()).isEmpty())
                     .count();
         }
         List<Host> hosts = image.hosts().stream()
