@@ -47,6 +47,7 @@ final class PortalLab implements Fixture {
     static final LabUser CAROL = LabUser.of("carol", 3);
     static final LabUser HELP_DESK = LabUser.of("helpdesk", 4);
     private static final List<LabUser> USERS = List.of(ALICE, BOB, CAROL, HELP_DESK);
+    private static final String HOST_ACCOUNTS = "sign-in:\n  host-accounts: true\n";
 
     private final Workspace workspace;
     private final TestCluster cluster;
@@ -86,7 +87,7 @@ final class PortalLab implements Fixture {
         provider = workspace.keep(TestProvider.start("127.0.0.1", workspace.folder()));
         TestDirectory directory = workspace.keep(TestDirectory.start("127.0.0.1", workspace.folder()));
         directory.user("carol", CAROL.password()).group("accounting", "carol").group("staff", "accounting");
-        signInMethods = "sign-in:\n  host-accounts: true\n" + directory.yaml() + provider.yaml();
+        signInMethods = HOST_ACCOUNTS + directory.yaml() + provider.yaml();
 
         hosts.forEach(site::awaitHost);
         hosts.forEach(portals::reach);
@@ -128,7 +129,8 @@ final class PortalLab implements Fixture {
 
     /** Its .rdp files lead to the hosts without a tunnel. */
     private RunningPortal startGatewayWithoutTls() {
-        return portals.start("without-tls", "", "ports: ['" + calculatorAddress + "=calc']\n");
+        // It shares its name with the other gateways, and one whose file has lost its methods gets no default.
+        return portals.start("without-tls", "", HOST_ACCOUNTS + "ports: ['" + calculatorAddress + "=calc']\n");
     }
 
     /** Starts a reverse proxy in front of the shared gateway. */
