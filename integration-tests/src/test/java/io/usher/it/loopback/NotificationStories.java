@@ -70,7 +70,9 @@ class NotificationStories {
         site.publish(Pool.newBuilder());
         run.hosts(site.shape(1, 10));
         Waiting.until("hosts", LIMIT, () -> site.hostsUp() == 1);
-        uponTheFirst.set(cluster::killPrimary);
+        // On a busy machine, another broker than the one that is asked may be the primary by then.
+        AtomicReference<String> killed = new AtomicReference<>();
+        uponTheFirst.set(() -> killed.set(cluster.killPrimary().id()));
 
         ServerProcess asked = cluster.awaitPrimary();
         done(
@@ -91,7 +93,7 @@ class NotificationStories {
 
         Waiting.until("the next primary to tell it, too", LIMIT, () -> ids.size() == 2);
         ServerProcess next = cluster.awaitPrimary();
-        assertThat(next.id()).isNotEqualTo(asked.id());
+        assertThat(killed.get()).isNotNull().isNotEqualTo(next.id());
         Waiting.until(
                 "it to be noted",
                 LIMIT,
