@@ -41,6 +41,9 @@ public final class TicketVerifier {
     private final Map<SessionId, Fence> fenceOfSession = new HashMap<>();
     private final Map<SessionId, LogTime> fenceUntil = new HashMap<>();
 
+    /** For the present incarnation, by the key of a broker. Deriving one takes longer than the rest of a logon. */
+    private final Map<PublicKey, Optional<TicketSeal>> seals = new HashMap<>();
+
     private Map<KeyId, PublicKey> keys = Map.of();
     private Optional<HostIncarnation> incarnation = Optional.empty();
     private LogTime now = LogTime.ZERO;
@@ -70,6 +73,7 @@ public final class TicketVerifier {
             now = LogTime.ZERO;
         }
         keys = Map.copyOf(byId);
+        seals.keySet().retainAll(brokerKeys);
         return isOtherSite;
     }
 
@@ -79,6 +83,7 @@ public final class TicketVerifier {
             incarnation = Optional.of(newIncarnation);
             // Log time may have been set back, and all earlier tickets are void.
             now = LogTime.ZERO;
+            seals.clear();
             usedUntil.clear();
             fenceOfSession.clear();
             fenceUntil.clear();
@@ -185,7 +190,7 @@ public final class TicketVerifier {
     }
 
     private boolean sealedBy(PublicKey key, TicketDecoding.Decoded decoded) {
-        return hostKey.sealOf(key, decoded.ticket().incarnation())
+        return seals.computeIfAbsent(key, broker -> hostKey.sealOf(broker, incarnation.orElseThrow()))
                 .filter(seal -> seal.isOn(decoded))
                 .isPresent();
     }

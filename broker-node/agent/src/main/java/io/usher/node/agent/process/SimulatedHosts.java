@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Many simulated hosts in one process: real agents and real tickets, but sessions that exist only in memory. The hosts
@@ -51,7 +52,11 @@ public final class SimulatedHosts implements AutoCloseable {
     private static final ListenerSettings.Limits LIMITS = new ListenerSettings.Limits(
             Duration.ofSeconds(5), Duration.ofSeconds(6), Duration.ofSeconds(15), 4096, 65_536, 64);
 
-    private final AgentThreads threads = AgentThreads.start();
+    /** Real hosts do not wait for each other either. */
+    private final List<AgentThreads> threads = Stream.generate(AgentThreads::start)
+            .limit(Runtime.getRuntime().availableProcessors())
+            .toList();
+
     private final List<BrokerConnections> connections = new ArrayList<>();
     private final Map<Fingerprint, SimulatedHost> hosts = new ConcurrentHashMap<>();
     private final SimulatedSessionHost sessionHost;
@@ -156,7 +161,7 @@ public final class SimulatedHosts implements AutoCloseable {
         sessionHost.close();
         hosts.values().forEach(host -> host.agent().close());
         counters.ifPresent(ProgramCounters::close);
-        threads.close();
+        threads.forEach(AgentThreads::close);
         connections.forEach(BrokerConnections::close);
     }
 
@@ -172,7 +177,7 @@ public final class SimulatedHosts implements AutoCloseable {
         Supplier<Agent> start = () -> new Agent(
                 new AgentSettings(proposed, settings.brokers(), TIMING),
                 new Agent.Parts(sessions, load, clock, brokers),
-                threads);
+                threads.get(number % threads.size()));
         hosts.put(Fingerprint.of(id.value()), new SimulatedHost(start.get(), sessions, start));
     }
 
