@@ -43,7 +43,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Rules of a host's full list of sessions: listed sessions exist, missing ones are over, and unknown ones are adopted.
+ * Rules of a host's list of sessions: listed sessions exist, missing ones are over, and unknown ones are adopted. A
+ * partial list adopts nothing, and its answer has no orders for the sessions that it leaves out.
  */
 final class InventoryDecider {
 
@@ -90,6 +91,9 @@ final class InventoryDecider {
         int adoptedCount = 0;
         for (InventoryEntry entry : command.entries()) {
             Optional<Session> known = match.sessionOf(entry);
+            if (known.isEmpty() && command.partial().isPresent()) {
+                continue;
+            }
             Session session = known.isPresent()
                     ? changes.observed(known.get(), entry, command.ordersDone(), events)
                     : changes.adopted(context.position().derived(++adoptedCount), entry, events);

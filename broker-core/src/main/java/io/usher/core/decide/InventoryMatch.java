@@ -3,6 +3,7 @@ package io.usher.core.decide;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.InventoryEntry;
+import io.usher.core.model.host.PartialInventory;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.session.EndReason;
 import io.usher.core.model.session.Session;
@@ -62,6 +63,10 @@ final class InventoryMatch {
 
     static InventoryMatch of(BrokerView view, ReportInventory inventory) {
         InventoryMatch match = new InventoryMatch(view);
+        if (inventory.partial().isPresent()) {
+            match.matchChanges(view, inventory, inventory.partial().get());
+            return match;
+        }
         view.sessionsOn(inventory.host()).forEach(session -> match.unmatched.put(session.id(), session));
         view.endedSessionsOn(inventory.host()).forEach(session -> match.unmatched.put(session.id(), session));
         match.matchNamed(view, inventory);
@@ -79,6 +84,18 @@ final class InventoryMatch {
     /** Sessions of the host, live or ended without its knowledge, that the inventory does not list. */
     List<Session> missing() {
         return new ArrayList<>(unmatched.values());
+    }
+
+    /** Any other match could take the session of an entry that is not listed, so it waits for a full inventory. */
+    private void matchChanges(BrokerView view, ReportInventory inventory, PartialInventory partial) {
+        for (SessionId id : partial.gone()) {
+            view.session(id)
+                    .filter(session -> session.state() != SessionState.ENDED)
+                    .filter(session -> session.host().equals(inventory.host()))
+                    .ifPresent(session -> unmatched.put(id, session));
+        }
+        matchNamed(view, inventory);
+        byKey.values().removeIf(session -> session.state() == SessionState.ENDED);
     }
 
     /** A settled session that has ended is matched too when the host still names it. */

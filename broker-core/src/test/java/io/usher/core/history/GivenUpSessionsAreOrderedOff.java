@@ -30,6 +30,7 @@ final class GivenUpSessionsAreOrderedOff implements Invariant {
                 boolean listedWithout = !t.isRepeated()
                         && t.step().command() instanceof ReportInventory inventory
                         && t.outcome().reply() instanceof InventoryTaken taken
+                        && inventory.partial().isEmpty()
                         && inventory.host().equals(session.host())
                         && taken.bindings().stream()
                                 .noneMatch(bound -> bound.session().equals(session.id()));

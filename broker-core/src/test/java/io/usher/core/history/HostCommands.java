@@ -8,12 +8,14 @@ import io.usher.core.command.RegisterHost;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.command.ReportLoads;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.CounterReading;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostIncarnation;
 import io.usher.core.model.host.InventoryEntry;
 import io.usher.core.model.host.ObservedState;
+import io.usher.core.model.host.PartialInventory;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.OpenTicket;
 import io.usher.core.model.session.Session;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What agents send, mostly true and now and then late, wrong or made up; and what the primary sends about hosts. */
 final class HostCommands {
@@ -131,13 +134,28 @@ final class HostCommands {
                     entries);
         }
         LogPosition done = chance.percent(60) ? view.applied() : LogPosition.NONE;
-        return new ReportInventory(
+        var inventory = new ReportInventory(
                 id,
                 incarnation(view, id),
                 epoch(view, id),
                 done,
                 List.copyOf(entries.values()),
                 new ActionCommands(chance).reports(view, id));
+        return view.featureLevel().covers(FeatureLevel.PARTIAL_INVENTORIES) && chance.percent(30)
+                ? partOf(inventory, view)
+                : inventory;
+    }
+
+    /** Some of the sessions that it calls gone are listed too, are of another host, or have ended. */
+    private ReportInventory partOf(ReportInventory full, BrokerView view) {
+        List<SessionId> gone = Stream.concat(view.sessions().stream(), view.endedSessionsOn(full.host()).stream())
+                .filter(session -> chance.percent(15))
+                .map(Session::id)
+                .toList();
+        return full.with(full.entries().stream()
+                        .filter(entry -> chance.percent(60))
+                        .toList())
+                .with(new PartialInventory(gone));
     }
 
     private void maybeListed(Session session, SortedMap<String, InventoryEntry> entries) {

@@ -6,6 +6,7 @@ import io.usher.core.command.Answer.Binding;
 import io.usher.core.command.Answer.InventoryTaken;
 import io.usher.core.command.Answer.Order;
 import io.usher.core.command.ReportInventory;
+import io.usher.core.event.SessionChange;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.host.Action;
 import io.usher.core.model.host.ActionKind;
@@ -34,6 +35,10 @@ final class InventoriesAreTheTruth implements Invariant {
             return;
         }
         assertThat(taken.asOf()).isEqualTo(t.step().position());
+        if (command.partial().isPresent()) {
+            checkPartial(t, command, taken);
+            return;
+        }
         assertThat(taken.bindings().stream().map(Binding::hostKey))
                 .isEqualTo(command.entries().stream()
                         .map(InventoryEntry::key)
@@ -54,6 +59,29 @@ final class InventoriesAreTheTruth implements Invariant {
                         .map(Session::id))
                 .isEqualTo(List.copyOf(listed));
         assertThat(taken.orders()).isEqualTo(orders(t.after(), command.host()));
+    }
+
+    /** It adopts nothing, and changes only the live sessions of its host that it names. */
+    private static void checkPartial(Transition t, ReportInventory command, InventoryTaken taken) {
+        List<SessionId> bound = taken.bindings().stream().map(Binding::session).toList();
+        List<SessionId> gone = command.partial().orElseThrow().gone();
+        assertThat(bound).doesNotHaveDuplicates();
+        assertThat(t.sessions(SessionChange.ADOPTED)).isEmpty();
+        for (Binding binding : taken.bindings()) {
+            assertThat(command.entries())
+                    .anyMatch(entry -> entry.key().equals(binding.hostKey())
+                            && entry.session().equals(Optional.of(binding.session())));
+        }
+        for (Session before : t.before().sessions()) {
+            Session after = Transition.session(t.after(), before.id()).orElseThrow();
+            boolean isOwn = before.host().equals(command.host());
+            if (isOwn && gone.contains(before.id()) && !bound.contains(before.id())) {
+                assertThat(after.state()).isIn(SessionState.PENDING, SessionState.ENDED);
+            } else if (!bound.contains(before.id()) && command.reports().isEmpty()) {
+                assertThat(after.state()).as("%s", before.id()).isEqualTo(before.state());
+            }
+        }
+        assertThat(orders(t.after(), command.host())).containsAll(taken.orders());
     }
 
     private static List<Order> orders(StateImage image, HostId host) {

@@ -37,8 +37,8 @@ final class AgentAnswers {
     }
 
     /**
-     * A later inventory without news is not in the log, and gets the same answer if that has no orders. The files of
-     * the host and the quota of its users come from a later read.
+     * A later inventory without news is not in the log, and gets the same answer if that has no orders. The terms of
+     * the host come from a later read.
      */
     private static boolean isAnswerOrRepetition(ConnectResponse.InventoryTaken taken, Message logged) {
         return logged instanceof ConnectResponse.InventoryTaken first
@@ -46,8 +46,7 @@ final class AgentAnswers {
                         || (taken.getEpoch() > first.getEpoch() && first.getOrdersCount() == 0))
                 && taken.toBuilder()
                         .setEpoch(first.getEpoch())
-                        .clearFiles()
-                        .clearUserQuota()
+                        .clearTerms()
                         .build()
                         .equals(first);
     }

@@ -116,6 +116,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Pools set what one user may use of a host, and staff can end detached jobs. */
     public static final FeatureLevel USER_QUOTAS = new FeatureLevel(7);
 
+    /** An inventory may have only what has changed. */
+    public static final FeatureLevel PARTIAL_INVENTORIES = new FeatureLevel(7);
+
     /** Level 6 is released and frozen: a new command, field or decision needs level 7. */
     private static final int HIGHEST = 7;
 

@@ -1,12 +1,13 @@
 package io.usher.node.agent;
 
+import com.google.common.collect.Iterables;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.model.session.Fence;
 import io.usher.node.agent.launch.SessionEnds;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse;
-import io.usher.proto.v1.HealthReport;
 import io.usher.proto.v1.LogonOutcome;
+import io.usher.proto.v1.PartialInventory;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +19,9 @@ import java.util.function.Supplier;
 
 /**
  * Decides when to send the brokers an inventory of the sessions on the host: after a registration, when something
- * changed, when a broker asks, and at regular intervals. One inventory is in flight at a time, and none is sent while a
- * ticket redemption is unanswered. Orders are executed for one answer at a time. Used by the loop alone.
+ * changed, when a broker asks, and at regular intervals. After a change it sends only that. One inventory is in flight
+ * at a time, and none is sent while a ticket redemption is unanswered. Orders are executed for one answer at a time.
+ * Used by the loop alone.
  */
 final class Inventories {
     // A session takes time to end. Asking for the same orders repeatedly would only fill the log.
@@ -34,8 +36,8 @@ final class Inventories {
     private final LogonWatch health;
     private final SessionEnds ends;
     private final Wiring wiring;
+    private final ReportedSessions reported = new ReportedSessions();
     private Optional<Sent> inFlight = Optional.empty();
-    private List<ConnectRequest.InventoryEntry> lastReported = List.of();
     private Optional<Duration> reportedAt = Optional.empty();
     private String ordersDone = "";
     private boolean isDue = true;
@@ -52,20 +54,17 @@ final class Inventories {
     /**
      * An inventory in progress.
      *
+     * @param all the sessions of the host, of which a partial inventory has only some
      * @param takesOrders whether it reports the results of all earlier orders. The answer of brokers to one that does
      *     not may include orders that have been tried meanwhile, and that they withdraw when they hear of it
      */
     private record Sent(
-            long epoch,
-            List<ConnectRequest.InventoryEntry> entries,
-            List<ConnectRequest.ActionReport> reports,
-            Optional<HealthReport> health,
-            boolean takesOrders) {}
+            ConnectRequest.Inventory message, List<ConnectRequest.InventoryEntry> all, boolean takesOrders) {}
 
     /**
      * Connects the inventories with the rest of the agent.
      *
-     * @param interval longest time between two
+     * @param interval longest time between two full ones
      * @param entries lists the sessions
      * @param nextEpoch numbers the agent's messages
      * @param send sends to the broker, if there is one
@@ -104,6 +103,7 @@ final class Inventories {
     /** Starts a new stream: messages in progress may be lost. */
     void startOver() {
         inFlight = Optional.empty();
+        reported.startOver();
         isDue = true;
     }
 
@@ -136,23 +136,38 @@ final class Inventories {
                 .map(at -> now.minus(at).compareTo(wiring.interval()) >= 0)
                 .orElse(true);
         boolean asksAgain = askAgainAt.filter(at -> now.compareTo(at) >= 0).isPresent();
-        if (!isDue && !hasHealthNews && !asksAgain && !isOld && entries.equals(lastReported)) {
-            return;
+        if (isDue || asksAgain || isOld) {
+            send(entries, Optional.empty(), now);
+        } else if (hasHealthNews || reported.hasNews(entries)) {
+            // Only the answer to a full inventory tells which orders still stand.
+            boolean hasOrders = !standing.isEmpty() || !reports.isEmpty();
+            send(entries, hasOrders ? Optional.empty() : reported.changes(entries), now);
         }
-        isDue = false;
-        askAgainAt = Optional.empty();
-        reportedAt = Optional.of(now);
-        long epoch = wiring.nextEpoch().getAsLong();
-        List<ConnectRequest.ActionReport> results =
-                reports.values().stream().limit(ReportInventory.MAX_ENTRIES).toList();
-        inFlight = Optional.of(new Sent(epoch, entries, results, health.report(ends.crashed(entries)), !isCarryingOut));
+    }
+
+    private void send(
+            List<ConnectRequest.InventoryEntry> entries, Optional<ReportedSessions.Changes> changes, Duration now) {
         var inventory = ConnectRequest.Inventory.newBuilder()
-                .setEpoch(epoch)
-                .setOrdersDone(ordersDone)
-                .addAllEntries(entries)
-                .addAllReports(results);
-        inFlight.get().health().ifPresent(inventory::setHealth);
-        wiring.send().accept(ConnectRequest.newBuilder().setInventory(inventory).build());
+                .setEpoch(wiring.nextEpoch().getAsLong())
+                .setOrdersDone(ordersDone);
+        if (changes.isPresent()) {
+            inventory
+                    .addAllEntries(changes.get().entries())
+                    .setPartial(PartialInventory.newBuilder()
+                            .addAllGoneSessions(changes.get().gone()));
+        } else {
+            isDue = false;
+            askAgainAt = Optional.empty();
+            reportedAt = Optional.of(now);
+            inventory
+                    .addAllEntries(entries)
+                    .addAllReports(Iterables.limit(reports.values(), ReportInventory.MAX_ENTRIES));
+        }
+        health.report(ends.crashed(entries)).ifPresent(inventory::setHealth);
+        Sent sent = new Sent(inventory.build(), entries, !isCarryingOut);
+        inFlight = Optional.of(sent);
+        wiring.send()
+                .accept(ConnectRequest.newBuilder().setInventory(sent.message()).build());
     }
 
     void takeUnserved() {
@@ -176,18 +191,29 @@ final class Inventories {
     }
 
     void answered(ConnectResponse.InventoryTaken taken) {
-        if (inFlight.filter(sent -> sent.epoch() == taken.getEpoch()).isEmpty()) {
+        if (inFlight.filter(sent -> sent.message().getEpoch() == taken.getEpoch())
+                .isEmpty()) {
             return;
         }
-        boolean takesOrders = inFlight.get().takesOrders();
-        inFlight.get().health().ifPresent(health::delivered);
-        inFlight.get().health().map(HealthReport::getCrashedSessionsList).ifPresent(ends::delivered);
-        lastReported = inFlight.get().entries();
-        inFlight.get().reports().forEach(report -> reports.remove(report.getOrderId(), report));
+        Sent sent = inFlight.get();
+        ConnectRequest.Inventory message = sent.message();
         inFlight = Optional.empty();
         isTaken = true;
-        taken.getBindingsList()
-                .forEach(binding -> presence.bind(binding.getKey(), AgentResourceNames.session(binding.getSession())));
+        if (message.hasHealth()) {
+            health.delivered(message.getHealth());
+            ends.delivered(message.getHealth().getCrashedSessionsList());
+        }
+        message.getReportsList().forEach(report -> reports.remove(report.getOrderId(), report));
+        boolean isAgreed = reported.answered(sent.all(), message.getEntriesList(), taken);
+        if (message.hasPartial()) {
+            isDue |= !isAgreed || taken.getOrdersCount() > 0;
+            return;
+        }
+        presence.bind(taken.getBindingsList());
+        takeOrders(taken, sent.takesOrders());
+    }
+
+    private void takeOrders(ConnectResponse.InventoryTaken taken, boolean takesOrders) {
         if (!taken.getOrdersList().equals(standing)) {
             standing = taken.getOrdersList();
             pause = AFTER_ORDERS;

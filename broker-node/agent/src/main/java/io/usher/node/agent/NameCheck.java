@@ -41,6 +41,9 @@ final class NameCheck {
      * @param shown users of desktops, as the host names them
      */
     void look(NameForm names, Collection<String> arriving, Collection<UserName> shown) {
+        if (arriving.isEmpty()) {
+            return;
+        }
         for (UserName user : shown) {
             String name = NameForm.lowerCase(user.value());
             arriving.stream()

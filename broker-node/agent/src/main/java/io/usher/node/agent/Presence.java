@@ -3,6 +3,7 @@ package io.usher.node.agent;
 import static io.usher.core.model.host.InventoryEntry.ARRIVING_KEY;
 
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Maps;
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.NameForm;
 import io.usher.core.model.session.SessionId;
@@ -11,9 +12,11 @@ import io.usher.node.agent.session.XDisplay;
 import io.usher.node.agent.session.XrdpStatus;
 import io.usher.node.ticket.Fingerprint;
 import io.usher.proto.v1.ConnectRequest;
+import io.usher.proto.v1.ConnectResponse.Binding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +40,8 @@ final class Presence {
     static final int MAX_CLIENTS = 16;
 
     private final Duration arrivalLimit;
-    private final Map<String, SessionId> sessionOfKey = new TreeMap<>();
+    private final Map<String, SessionId> sessionOfKey = new HashMap<>();
+    private final InventoryEntries inventory = new InventoryEntries();
     private final Map<SessionId, Arrival> arrivals = new TreeMap<>();
     /** The sessions of connected clients, once for each client. */
     private final List<SessionId> connected = new ArrayList<>();
@@ -285,6 +289,9 @@ final class Presence {
 
     /** Applies what the source lists, and forgets what has ended. Of sessions with the same key the first counts. */
     void observe(List<ObservedSession> shown, Duration now) {
+        if (arrivals.isEmpty() && unnamed.isEmpty() && observed.equals(Optional.of(shown))) {
+            return;
+        }
         Set<String> keys = new HashSet<>();
         // Brokers reject an inventory with a duplicate key, and the host would be lost.
         List<ObservedSession> sessions =
@@ -319,13 +326,12 @@ final class Presence {
         unnamed.values().removeIf(arrival -> now.compareTo(arrival.until()) > 0);
     }
 
-    /** Applies the brokers' answer on which session belongs to a key. */
-    void bind(String key, SessionId session) {
-        boolean isShown = observed.stream()
-                .flatMap(List::stream)
-                .anyMatch(shown -> shown.key().equals(key));
-        if (isShown) {
-            sessionOfKey.put(key, session);
+    /** Applies the brokers' answer on which session belongs to each key. */
+    void bind(List<Binding> bindings) {
+        for (Binding binding : bindings) {
+            if (sessionOfKey.containsKey(binding.getKey()) || unknownSessions.containsKey(binding.getKey())) {
+                sessionOfKey.put(binding.getKey(), AgentResourceNames.session(binding.getSession()));
+            }
         }
     }
 
@@ -340,26 +346,14 @@ final class Presence {
 
     /** Returns the inventory. */
     List<ConnectRequest.InventoryEntry> entries() {
-        List<ConnectRequest.InventoryEntry> entries = new ArrayList<>();
-        Map<SessionId, Arrival> unseen = new TreeMap<>(arrivals);
-        for (ObservedSession session : observed.orElse(List.of())) {
-            Optional<SessionId> id = Optional.ofNullable(sessionOfKey.get(session.key()));
-            // A user who returns to an existing session no longer counts as disconnected.
-            boolean isArriving =
-                    id.filter(known -> unseen.remove(known) != null).isPresent();
-            entries.add(InventoryEntries.of(session, id, isArriving));
-        }
-        unseen.forEach((id, arrival) -> entries.add(ConnectRequest.InventoryEntry.newBuilder()
-                .setKey(ARRIVING_KEY + id)
-                .setSession(AgentResourceNames.session(id))
-                .setUser(arrival.user())
-                .setState(ConnectRequest.InventoryEntry.State.STATE_ARRIVING)
-                .build()));
-        return entries;
+        return inventory.of(observed.orElse(List.of()), sessionOfKey, Maps.transformValues(arrivals, Arrival::user));
     }
 
     private void nameArrivals() {
         unnamed.keySet().removeIf(sessionOfKey::containsValue);
+        if (unnamed.isEmpty()) {
+            return;
+        }
         for (ObservedSession session : observed.orElse(List.of())) {
             Fingerprint user = Fingerprint.of(form(session));
             unnamed.entrySet().stream()

@@ -83,7 +83,7 @@ final class RegistrationMessage {
             record.get().registered(message.getRegistered());
         } else if (record.isPresent() && message.hasInventoryTaken()) {
             record.get().inventoryTaken(message.getInventoryTaken());
-            isDue |= message.getInventoryTaken().getFiles().getMemoryWanted();
+            isDue |= message.getInventoryTaken().getTerms().getFiles().getMemoryWanted();
         }
     }
 

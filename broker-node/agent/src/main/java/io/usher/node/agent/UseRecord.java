@@ -64,10 +64,11 @@ final class UseRecord {
 
     void inventoryTaken(ConnectResponse.InventoryTaken answer) {
         HostMemory.Builder next = seen(LogPosition.parse(answer.getAsOf()));
-        boolean isCurrent = answer.hasFiles()
-                && !answer.getFiles().getMemoryWanted()
-                && answer.getFiles().getRevision() >= memory.getOwnerRevision();
-        keep(isCurrent ? with(next, answer.getFiles()) : next);
+        HostFiles files = answer.getTerms().getFiles();
+        boolean isCurrent = answer.getTerms().hasFiles()
+                && !files.getMemoryWanted()
+                && files.getRevision() >= memory.getOwnerRevision();
+        keep(isCurrent ? with(next, files) : next);
     }
 
     /** The host has a session. */

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,10 @@ public final class FakeBroker extends AgentServiceGrpc.AgentServiceImplBase impl
     /** What every stream ends with as soon as an agent speaks; empty for none. */
     volatile Optional<StatusRuntimeException> refusal = Optional.empty();
 
+    /** Whether it asks for partial inventories, and binds the sessions of the users that it knows. */
+    volatile boolean takesChanges;
+
+    volatile Map<String, String> sessionOfUser = Map.of();
     volatile List<ConnectResponse.Order> orders = List.of();
 
     /** Whom it tells of when a host registers. */
@@ -201,11 +206,19 @@ public final class FakeBroker extends AgentServiceGrpc.AgentServiceImplBase impl
     }
 
     private ConnectResponse.InventoryTaken taken(ConnectRequest.Inventory inventory) {
-        return ConnectResponse.InventoryTaken.newBuilder()
+        var taken = ConnectResponse.InventoryTaken.newBuilder()
                 .setEpoch(inventory.getEpoch())
                 .setAsOf("77-" + inventory.getEpoch())
-                .addAllOrders(orders)
-                .build();
+                .addAllOrders(orders);
+        if (takesChanges) {
+            taken.getTermsBuilder().setPartialInventories(true);
+            inventory.getEntriesList().stream()
+                    .filter(entry -> sessionOfUser.containsKey(entry.getUser()))
+                    .forEach(entry -> taken.addBindingsBuilder()
+                            .setKey(entry.getKey())
+                            .setSession(sessionOfUser.get(entry.getUser())));
+        }
+        return taken.build();
     }
 
     private static Duration lease() {

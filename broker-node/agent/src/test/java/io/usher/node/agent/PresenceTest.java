@@ -10,6 +10,7 @@ import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.proto.v1.ConnectRequest;
+import io.usher.proto.v1.ConnectResponse.Binding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -139,7 +140,10 @@ class PresenceTest {
 
     private void returnToTheDesktop() {
         presence.observe(List.of(desktop(ObservedState.DISCONNECTED)), NOW);
-        presence.bind("xrdp-10-1", SESSION);
+        presence.bind(List.of(Binding.newBuilder()
+                .setKey("xrdp-10-1")
+                .setSession(AgentResourceNames.session(SESSION))
+                .build()));
         presence.arrived(SESSION, "alice", NOW);
         presence.connected(SESSION);
     }

@@ -7,6 +7,7 @@ import io.usher.proto.v1.ConnectResponse.InventoryTaken;
 import io.usher.proto.v1.ConnectResponse.Registered;
 import io.usher.proto.v1.HostFiles;
 import io.usher.proto.v1.HostMemory;
+import io.usher.proto.v1.HostTerms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +34,10 @@ class UseRecordTest {
                 .setFiles(HostFiles.getDefaultInstance())
                 .build());
         record.used();
-        record.inventoryTaken(
-                InventoryTaken.newBuilder().setAsOf("60-0").setFiles(ANNAS).build());
+        record.inventoryTaken(InventoryTaken.newBuilder()
+                .setAsOf("60-0")
+                .setTerms(HostTerms.newBuilder().setFiles(ANNAS))
+                .build());
     }
 
     private HostMemory afterARestart() {
@@ -45,7 +48,7 @@ class UseRecordTest {
     void keepsItsOwnerAndTheRevisionAgainstBrokersThatHaveNotTakenThem() {
         record.inventoryTaken(InventoryTaken.newBuilder()
                 .setAsOf("7-0")
-                .setFiles(HostFiles.getDefaultInstance())
+                .setTerms(HostTerms.newBuilder().setFiles(HostFiles.getDefaultInstance()))
                 .build());
         record.registered(Registered.newBuilder().setIncarnation("8-0").build());
 

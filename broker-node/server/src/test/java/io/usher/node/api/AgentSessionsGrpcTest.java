@@ -12,6 +12,7 @@ import io.usher.core.model.session.SessionId;
 import io.usher.node.replication.ReplicationException.Meaning;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
+import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectRequest.InventoryEntry.State;
 import io.usher.proto.v1.ConnectResponse;
 import io.usher.proto.v1.ConnectResponse.MessageCase;
@@ -133,6 +134,26 @@ class AgentSessionsGrpcTest {
         assertThat(report(2)).isEqualTo(first.toBuilder().setEpoch(2).build());
         assertThat(report(3)).isEqualTo(first.toBuilder().setEpoch(3).build());
         assertThat(revision()).isEqualTo(before);
+    }
+
+    @Test
+    void takesChangesAndLeavesTheLogAloneForTheFullListThatAgreesWithThem() {
+        agent.register("h1");
+        agent.say(inventory(1, entry("x1", "", State.STATE_ACTIVE), entry("x2", "", State.STATE_ACTIVE)));
+        ConnectResponse.InventoryTaken first =
+                agent.last(MessageCase.INVENTORY_TAKEN).getInventoryTaken();
+        String stays = first.getBindings(0).getSession();
+        String goes = first.getBindings(1).getSession();
+        ConnectRequest.Builder changes = inventory(2).toBuilder();
+        changes.getInventoryBuilder().getPartialBuilder().addGoneSessions(goes);
+
+        agent.say(changes.build());
+        long before = revision();
+        agent.say(inventory(3, entry("x1", stays, State.STATE_ACTIVE)));
+
+        assertThat(revision()).isEqualTo(before);
+        assertThat(get(stays).getState()).isEqualTo(Session.State.STATE_ACTIVE);
+        assertThat(get(goes).getState()).isEqualTo(Session.State.STATE_ENDED);
     }
 
     @Test

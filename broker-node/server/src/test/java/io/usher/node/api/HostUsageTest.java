@@ -47,6 +47,9 @@ class HostUsageTest {
 
     private UserQuota quota(long epoch) {
         agent.say(FakeAgent.inventory(epoch));
-        return agent.last(MessageCase.INVENTORY_TAKEN).getInventoryTaken().getUserQuota();
+        return agent.last(MessageCase.INVENTORY_TAKEN)
+                .getInventoryTaken()
+                .getTerms()
+                .getUserQuota();
     }
 }

@@ -84,7 +84,7 @@ public final class UserSlices implements AutoCloseable {
 
     /** Takes the brokers' answer to an inventory. Does not block. */
     public void answered(InventoryTaken taken) {
-        quota = Optional.of(taken.hasUserQuota() ? taken.getUserQuota() : FALLBACK);
+        quota = Optional.of(taken.hasTerms() ? taken.getTerms().getUserQuota() : FALLBACK);
     }
 
     private void tick() {

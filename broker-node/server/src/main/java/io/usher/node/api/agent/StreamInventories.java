@@ -14,6 +14,7 @@ import io.usher.node.api.mapping.HealthMapping;
 import io.usher.node.replication.Freshness;
 import io.usher.proto.v1.ConnectRequest;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -30,11 +31,12 @@ final class StreamInventories {
     /**
      * The latest inventory of the stream.
      *
-     * @param entries their hash; saves deciding a changed inventory twice, and proves nothing
+     * @param entries their hash; saves deciding a changed inventory twice, and proves nothing. Empty after a partial
+     *     one
      * @param committedEpoch of the latest inventory that is in the log
      * @param asOf position of that one
      */
-    private record Latest(long epoch, int entries, long committedEpoch, LogPosition asOf) {}
+    private record Latest(long epoch, OptionalInt entries, long committedEpoch, LogPosition asOf) {}
 
     private final FailureCauses causes;
 
@@ -52,7 +54,8 @@ final class StreamInventories {
 
     /** Returns the core's answer, even a refusal. */
     CompletionStage<Reply> take(Call call, ConnectRequest.Inventory message, HostId host, HostIncarnation incarnation) {
-        ReportInventory plain = AgentMapping.toCommand(message, host, incarnation);
+        ReportInventory listed = AgentMapping.toCommand(message, host, incarnation);
+        ReportInventory plain = message.hasPartial() ? AgentMapping.withPartial(listed, message.getPartial()) : listed;
         ReportInventory reported =
                 HelperMessages.hasReports(message) ? HelperMessages.withReports(plain, message) : plain;
         ReportInventory inventory = message.hasHealth()
@@ -66,9 +69,14 @@ final class StreamInventories {
     }
 
     private CompletionStage<Reply> take(Call call, ReportInventory inventory) {
-        int entries = inventory.entries().hashCode();
+        if (inventory.partial().isPresent()) {
+            forget();
+            return commit(call, inventory, OptionalInt.empty());
+        }
+        OptionalInt entries = OptionalInt.of(inventory.entries().hashCode());
         Optional<Latest> before = latest.filter(last -> last.epoch() + 1 == inventory.epoch())
-                .filter(last -> last.entries() == entries && inventory.reports().isEmpty());
+                .filter(last -> last.entries().isEmpty() || last.entries().equals(entries))
+                .filter(last -> inventory.reports().isEmpty());
         forget();
         if (before.isEmpty()) {
             return commit(call, inventory, entries);
@@ -91,7 +99,7 @@ final class StreamInventories {
                 .map(taken -> new InventoryTaken(last.asOf(), taken.orders(), taken.bindings()));
     }
 
-    private CompletionStage<Reply> commit(Call call, ReportInventory inventory, int entries) {
+    private CompletionStage<Reply> commit(Call call, ReportInventory inventory, OptionalInt entries) {
         return call.submit(inventory).thenApply(committed -> {
             if (committed.reply() instanceof InventoryTaken taken
                     && taken.orders().isEmpty()) {

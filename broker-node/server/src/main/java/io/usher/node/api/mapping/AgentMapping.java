@@ -9,6 +9,7 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.RequestId;
 import io.usher.core.model.broker.BrokerProfile;
+import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.Site;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.host.ActionId;
@@ -23,6 +24,7 @@ import io.usher.core.model.host.HostMemory;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.host.InventoryEntry;
 import io.usher.core.model.host.ObservedState;
+import io.usher.core.model.host.PartialInventory;
 import io.usher.core.model.host.Registration;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.security.NameForm;
@@ -37,6 +39,7 @@ import io.usher.node.primary.PingAnswer;
 import io.usher.node.primary.PingSchedule;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse;
+import io.usher.proto.v1.HostTerms;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,6 +167,16 @@ public final class AgentMapping {
         });
     }
 
+    /** Returns the command as one of changes. */
+    public static ReportInventory withPartial(ReportInventory command, io.usher.proto.v1.PartialInventory partial) {
+        return new FieldChecks()
+                .required(
+                        "inventory.partial.gone_sessions",
+                        () -> command.with(new PartialInventory(partial.getGoneSessionsList().stream()
+                                .map(Names::session)
+                                .toList())));
+    }
+
     private static ActionReport toReport(ConnectRequest.ActionReport report) {
         return new ActionReport(
                 new ActionId(LogPosition.parse(report.getOrderId())),
@@ -239,8 +252,10 @@ public final class AgentMapping {
     public static ConnectResponse.InventoryTaken standing(HostId host, BrokerView view) {
         var answer = ConnectResponse.InventoryTaken.newBuilder();
         PoolMapping.idleTimeout(view, host).ifPresent(answer::setIdleTimeout);
-        view.host(host).flatMap(known -> MemoryMapping.files(known, view)).ifPresent(answer::setFiles);
-        view.host(host).map(known -> UserQuotaMapping.of(known, view)).ifPresent(answer::setUserQuota);
+        HostTerms.Builder terms = answer.getTermsBuilder()
+                .setPartialInventories(view.featureLevel().covers(FeatureLevel.PARTIAL_INVENTORIES));
+        view.host(host).flatMap(known -> MemoryMapping.files(known, view)).ifPresent(terms::setFiles);
+        view.host(host).map(known -> UserQuotaMapping.of(known, view)).ifPresent(terms::setUserQuota);
         return answer.build();
     }
 

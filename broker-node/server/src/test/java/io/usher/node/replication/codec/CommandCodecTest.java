@@ -15,11 +15,13 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.RequestId;
 import io.usher.core.model.StoredNames;
 import io.usher.core.model.health.HealthReport;
+import io.usher.core.model.host.PartialInventory;
 import io.usher.core.model.pool.CounterWeights;
 import io.usher.core.model.pool.Counters;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.security.SignInMethod;
+import io.usher.core.model.session.SessionId;
 import io.usher.proto.internal.v1.CountersRecord;
 import io.usher.proto.internal.v1.CreatePoolCommand;
 import io.usher.proto.internal.v1.Envelope;
@@ -93,6 +95,18 @@ class CommandCodecTest {
                 new ReportInventory(ModelSamples.HOST.id(), Samples.INCARNATION, 1, LogPosition.NONE, List.of());
         for (HealthReport health : List.of(HealthSamples.REPORT, new HealthReport(List.of(), List.of()))) {
             Proposal proposal = new Proposal(REQUEST, inventory.with(health));
+            assertThat(CommandCodec.decode(CommandCodec.encode(proposal))).isEqualTo(proposal);
+        }
+    }
+
+    /** Read as a full one, it would end every session of the host. */
+    @Test
+    void readsAPartialInventoryBackEvenIfNothingIsGone() {
+        var inventory =
+                new ReportInventory(ModelSamples.HOST.id(), Samples.INCARNATION, 1, LogPosition.NONE, List.of());
+        for (List<SessionId> gone : List.of(List.of(Samples.SESSION), List.<SessionId>of())) {
+            Proposal proposal = new Proposal(REQUEST, inventory.with(new PartialInventory(gone)));
+
             assertThat(CommandCodec.decode(CommandCodec.encode(proposal))).isEqualTo(proposal);
         }
     }
