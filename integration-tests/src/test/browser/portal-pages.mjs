@@ -68,6 +68,18 @@ async function tiles(page) {
     assert.deepEqual(await tileNames(page), ["Ledger"]);
     await page.getByRole("searchbox").fill("");
   });
+  await step("a picture is an icon, and a refresh without news takes under 2 KB", async () => {
+    const png = await page.screenshot({ clip: { x: 0, y: 0, width: 48, height: 48 } });
+    await usher("resource", "update", "mail", `--icon=data:image/png;base64,${png.toString("base64")}`);
+    await page.reload();
+    await page.waitForFunction(() => document.querySelector(".tile img")?.naturalWidth === 48);
+    const refreshed = page.waitForResponse("**/api/tiles");
+    await page.evaluate(() => dispatchEvent(new Event("focus")));
+    const response = await refreshed;
+    assert.deepEqual(Object.keys(await response.json()), ["version"]);
+    const sizes = Object.values(await response.request().sizes());
+    assert.ok(sizes.reduce((sum, size) => sum + size) < 2_000, String(sizes));
+  });
   await step("a site's first desktop has a name, and shows it once", async () => {
     await usher("resource", "update", "desktop", "--display-name=");
     await page.reload();

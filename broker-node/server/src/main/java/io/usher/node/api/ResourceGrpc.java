@@ -25,6 +25,7 @@ import io.usher.node.api.call.Page;
 import io.usher.node.api.call.Update;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
+import io.usher.node.api.mapping.IconHashes;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.mapping.ResourceMapping;
 import io.usher.node.api.mapping.UserFacts;
@@ -59,6 +60,7 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
     private static final int ICON_BYTES_OF_PAGE = 512 << 10;
 
     private final Calls calls;
+    private final IconHashes hashes = new IconHashes();
 
     public ResourceGrpc(Calls calls) {
         this.calls = calls;
@@ -97,7 +99,8 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
             Page page = Page.of(request.getPageSize(), request.getPageToken(), "ListResources");
             CompletionStage<ReadResult<Listing<Resource>>> listed = call.read(request.getConsistency(), view -> {
                 PoolBlocks blocks = view.poolBlocks();
-                return page(view, page, resource -> true).map(resource -> ResourceMapping.toProto(resource, blocks));
+                return page(view, page, true, resource -> true)
+                        .map(resource -> ResourceMapping.toProto(resource, blocks));
             });
             return listed.thenApply(found -> ListResourcesResponse.newBuilder()
                     .setHeader(call.header(found))
@@ -132,13 +135,13 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
     }
 
     private static Listing<io.usher.core.model.resource.Resource> page(
-            BrokerView view, Page page, Predicate<io.usher.core.model.resource.Resource> wanted) {
+            BrokerView view, Page page, boolean withIcons, Predicate<io.usher.core.model.resource.Resource> wanted) {
         Function<io.usher.core.model.resource.Resource, String> key =
                 resource -> resource.id().value();
         return Listing.of(page, view.resources(), key, wanted)
                 .within(
                         ICON_BYTES_OF_PAGE,
-                        resource -> ResourceMapping.icon(resource).length(),
+                        resource -> withIcons ? ResourceMapping.icon(resource).length() : 0,
                         key);
     }
 
@@ -151,9 +154,11 @@ public final class ResourceGrpc extends ResourceServiceGrpc.ResourceServiceImplB
         return page(
                         view,
                         page,
+                        !request.getHashIcons(),
                         resource -> (only.isEmpty() || only.equals(Names.of(resource.id())))
                                 && (showHidden || UserResourceMapping.isVisible(view, resource, facts)))
-                .map(resource -> UserResourceMapping.toProto(view, resource, facts, blocks, showHidden));
+                .map(resource -> UserResourceMapping.toProto(view, resource, facts, blocks, showHidden))
+                .map(resource -> (request.getHashIcons() ? hashes.replace(resource) : resource).build());
     }
 
     @Override

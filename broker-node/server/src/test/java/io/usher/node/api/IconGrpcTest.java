@@ -2,12 +2,14 @@ package io.usher.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.hash.Hashing;
 import io.usher.core.model.resource.Icon;
 import io.usher.proto.v1.CreateResourceRequest;
 import io.usher.proto.v1.ListUserResourcesRequest;
 import io.usher.proto.v1.ListUserResourcesResponse;
 import io.usher.proto.v1.Resource;
 import io.usher.proto.v1.UserResource;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -49,6 +51,26 @@ class IconGrpcTest {
                 .hasSize(60)
                 .extracting(UserResource::getCommandLine)
                 .containsOnly("lowriter");
+    }
+
+    @Test
+    void hashesStandForPicturesOnRequest() {
+        String largest = png(Icon.MAX_BYTES);
+        IntStream.range(0, 60).forEach(n -> publish("writer" + n, largest));
+        publish("mail", "mail");
+
+        ListUserResourcesResponse page = api.resources()
+                .listUserResources(ListUserResourcesRequest.newBuilder()
+                        .setUser("anna")
+                        .setHashIcons(true)
+                        .build());
+
+        String hash =
+                Hashing.sha256().hashString(largest, StandardCharsets.UTF_8).toString();
+        assertThat(page.getResourcesList())
+                .filteredOn(UserResource::getIconSha256, hash)
+                .hasSize(60);
+        assertThat(page.getResourcesList()).extracting(UserResource::getIcon).containsOnly("", "mail");
     }
 
     @Test

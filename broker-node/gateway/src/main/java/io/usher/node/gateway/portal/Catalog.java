@@ -1,5 +1,7 @@
 package io.usher.node.gateway.portal;
 
+import static io.usher.proto.v1.ReadConsistency.READ_CONSISTENCY_STALE;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import io.usher.client.SiteClient;
@@ -22,9 +24,6 @@ import java.util.List;
 
 /** The desktops and applications that a person may use. Thread-safe. */
 final class Catalog {
-    /** This many resources fit in one message, even with icons of the maximum size. */
-    private static final int PAGE = 40;
-
     private static final List<Session.State> RUNNING =
             List.of(Session.State.STATE_ACTIVE, Session.State.STATE_IDLE, Session.State.STATE_DISCONNECTED);
 
@@ -41,13 +40,21 @@ final class Catalog {
         return gateway;
     }
 
-    /** Returns a tile for each resource, and one more for each further session in which it runs. */
+    /**
+     * Returns a tile for each resource, and one more for each further session in which it runs. The broker need not ask
+     * the others, since it has just done so for the visitor's sign-in.
+     */
     Future<JsonObject> tiles(Exchange exchange, Visitor visitor) {
-        ListSessionsRequest request =
-                ListSessionsRequest.newBuilder().setUser(visitor.user()).build();
+        ListSessionsRequest request = ListSessionsRequest.newBuilder()
+                .setUser(visitor.user())
+                .setConsistency(READ_CONSISTENCY_STALE)
+                .build();
         Future<ListSessionsResponse> sessions =
                 exchange.after(brokers.callAsync(SessionServiceGrpc.getListSessionsMethod(), request));
-        return pages(exchange, request(exchange, visitor), ImmutableList.builder())
+        return pages(
+                        exchange,
+                        request(exchange, visitor).setConsistency(READ_CONSISTENCY_STALE),
+                        ImmutableList.builder())
                 .compose(resources -> sessions.map(found -> {
                     JsonArray tiles = new JsonArray();
                     resources.forEach(
@@ -58,7 +65,16 @@ final class Catalog {
 
     /** Returns one resource by its id. */
     Future<UserResource> resource(Exchange exchange, Visitor visitor, String id) {
-        return pages(exchange, request(exchange, visitor).setResource("resources/" + id), ImmutableList.builder())
+        return one(exchange, request(exchange, visitor), id);
+    }
+
+    /** Returns the icon of a resource; a PNG as a data URL. */
+    Future<String> icon(Exchange exchange, Visitor visitor, String id) {
+        return one(exchange, request(exchange, visitor).setHashIcons(false), id).map(UserResource::getIcon);
+    }
+
+    private Future<UserResource> one(Exchange exchange, ListUserResourcesRequest.Builder request, String id) {
+        return pages(exchange, request.setResource("resources/" + id), ImmutableList.builder())
                 .map(resources -> resources.stream()
                         .findFirst()
                         .orElseThrow(() -> new PortalException(
@@ -73,7 +89,7 @@ final class Catalog {
                 .setClientOs(UserAgent.operatingSystem(exchange))
                 .setClientAddress(exchange.client().getHostAddress())
                 .setGateway(gateway)
-                .setPageSize(PAGE);
+                .setHashIcons(true);
     }
 
     private Future<List<UserResource>> pages(
@@ -118,7 +134,9 @@ final class Catalog {
                 "kind",
                 kind(resource),
                 "icon",
-                resource.getIcon(),
+                resource.getIconSha256().isEmpty()
+                        ? resource.getIcon()
+                        : IconRoute.address(id(resource), resource.getIconSha256()),
                 "folders",
                 new JsonArray(List.copyOf(resource.getFolderPathList())),
                 "running",

@@ -52,9 +52,12 @@ final class LaunchRoutes {
     }
 
     void addTo(Router router) {
+        IconRoute icons = new IconRoute(cookies, catalog);
+        router.get(IconRoute.PATH).handler(icons);
         router.post("/api/tiles")
-                .handler(Replies.json(exchange ->
-                        cookies.requireInBackground(exchange).compose(visitor -> catalog.tiles(exchange, visitor))));
+                .handler(Replies.jsonUnlessKnown(exchange -> cookies.requireInBackground(exchange)
+                        .onSuccess(icons::expect)
+                        .compose(visitor -> catalog.tiles(exchange, visitor))));
         router.post("/api/launch").handler(Replies.json(cookies.required(this::launch)));
         router.post("/api/launch-state").handler(Replies.json(this::state));
         router.post("/api/rdp-file").handler(Replies.json(cookies.required(this::rdpFile)));

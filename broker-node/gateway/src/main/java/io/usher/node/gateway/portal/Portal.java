@@ -157,7 +157,7 @@ public final class Portal implements AutoCloseable {
         new FactorRoutes(brokers, cookies, settings).addTo(router);
         new LaunchRoutes(assigner, cookies, catalog, new RdpDownloads(config, settings, tokens, brokers), locks)
                 .addTo(router);
-        router.post("/api/branding").handler(Replies.json(new BrandingRoute(brokers)::get));
+        router.post("/api/branding").handler(Replies.jsonUnlessKnown(new BrandingRoute(brokers)::get));
         router.post("/api/client-crash").handler(Replies.json(cookies.required(new ClientCrashRoute(metrics)::report)));
         new LogonRoutes(brokers, catalog, assigner.reports()).addTo(router, cookies);
         addSockets(assigner, cookies, locks, replies, metrics);

@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal;
 
+import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
@@ -61,6 +62,7 @@ import io.usher.proto.v1.UserResource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +128,7 @@ final class FakeSite implements AutoCloseable {
     /** Answers each report of a logon; empty for a failure. */
     final AtomicReference<Optional<ReportLogonResponse>> verdict = new AtomicReference<>(Optional.empty());
 
+    final AtomicReference<String> icon = new AtomicReference<>("");
     final AtomicReference<Resource.Kind> kind = new AtomicReference<>(Resource.Kind.KIND_DESKTOP);
     final AtomicReference<UnaryOperator<Assignment.Builder>> assigned = new AtomicReference<>(same -> same);
     final AtomicReference<UnaryOperator<PrepareLogonResponse.Builder>> prepared = new AtomicReference<>(same -> same);
@@ -275,9 +278,15 @@ final class FakeSite implements AutoCloseable {
             if (!List.of("", "resources/office").contains(request.getResource())) {
                 return ListUserResourcesResponse.getDefaultInstance();
             }
+            String hash = Hashing.sha256()
+                    .hashString(icon.get(), StandardCharsets.UTF_8)
+                    .toString();
+            boolean isHashed = request.getHashIcons() && !icon.get().isEmpty();
             return ListUserResourcesResponse.newBuilder()
                     .addResources(UserResource.newBuilder()
                             .setResource("resources/office")
+                            .setIcon(isHashed ? "" : icon.get())
+                            .setIconSha256(isHashed ? hash : "")
                             .setKind(kind.get()))
                     .build();
         });

@@ -29,7 +29,7 @@ public final class UserResourceMapping {
      *
      * @param why whether to include details for operators
      */
-    public static UserResource toProto(
+    public static UserResource.Builder toProto(
             BrokerView view, Resource resource, FilterFacts facts, PoolBlocks blocks, boolean why) {
         Access access = Access.of(view, resource, facts);
         UserResource.Builder builder = UserResource.newBuilder()
@@ -50,7 +50,7 @@ public final class UserResourceMapping {
             builder.setStateOwner(access.stateOf().map(Names::of).orElseGet(() -> Names.of(resource.id())));
             access.findings().forEach(finding -> builder.addFilters(FilterMapping.toProto(finding, resource.id())));
         }
-        return builder.build();
+        return builder;
     }
 
     private static Visibility visibility(Access access) {

@@ -1,6 +1,7 @@
 package io.usher.node.gateway.portal.http;
 
 import com.google.common.base.Throwables;
+import com.google.common.hash.Hashing;
 import com.google.common.util.concurrent.RateLimiter;
 import io.grpc.Status;
 import io.usher.client.CallFailedException;
@@ -11,6 +12,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -32,6 +34,20 @@ public final class Replies {
     public static Handler<RoutingContext> json(Function<Exchange, Future<JsonObject>> route) {
         return context ->
                 route.apply(new Exchange(context)).onSuccess(context::json).onFailure(context::fail);
+    }
+
+    /**
+     * The same for a route that pages call periodically. Its answer has a "version", and nothing else if the request
+     * has that as "known".
+     */
+    public static Handler<RoutingContext> jsonUnlessKnown(Function<Exchange, Future<JsonObject>> route) {
+        return json(exchange -> route.apply(exchange).map(answer -> {
+            String version = Hashing.murmur3_128()
+                    .hashBytes(answer.toBuffer().getBytes())
+                    .toString();
+            boolean isKnown = exchange.optionalText("known").equals(Optional.of(version));
+            return (isKnown ? new JsonObject() : answer).put("version", version);
+        }));
     }
 
     /** Returns a handler that answers with the files below a path, which has no slash at its end. */

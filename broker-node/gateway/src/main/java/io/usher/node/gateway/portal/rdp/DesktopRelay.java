@@ -1,5 +1,6 @@
 package io.usher.node.gateway.portal.rdp;
 
+import io.usher.node.gateway.portal.http.SharedTicks;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -7,6 +8,7 @@ import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.streams.ReadStream;
 import io.vertx.core.streams.WriteStream;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -87,7 +89,8 @@ public final class DesktopRelay {
 
     /** Relays until either side ends. */
     public void start() {
-        timer = vertx.setPeriodic(HEARTBEAT_MILLIS, tick -> beat());
+        long first = SharedTicks.firstDelay(Duration.ofMillis(HEARTBEAT_MILLIS)).toMillis();
+        timer = vertx.setPeriodic(first, HEARTBEAT_MILLIS, tick -> beat());
         browser.closeHandler(closed -> end("browser_closed"));
         browser.exceptionHandler(cause -> broke("browser_closed", cause));
         browser.binaryMessageHandler(message -> {

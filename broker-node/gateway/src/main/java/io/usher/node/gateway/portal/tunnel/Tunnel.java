@@ -3,6 +3,7 @@ package io.usher.node.gateway.portal.tunnel;
 import com.google.common.base.Throwables;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import io.usher.node.gateway.portal.http.SharedTicks;
 import io.usher.node.gateway.portal.rdp.RelayException;
 import io.usher.node.rdp.TicketInsertion;
 import io.usher.node.wire.Sockets;
@@ -67,8 +68,9 @@ final class Tunnel {
         long interval = limits.keepAlive().toNanos();
         timers.add(
                 client.eventLoop().scheduleWithFixedDelay(this::keepAlive, interval, interval, TimeUnit.NANOSECONDS));
-        timers.add(client.eventLoop()
-                .scheduleWithFixedDelay(this::checkSignIn, interval / 2, interval / 2, TimeUnit.NANOSECONDS));
+        long first = SharedTicks.firstDelay(limits.keepAlive().dividedBy(2)).toNanos();
+        timers.add(
+                client.eventLoop().scheduleAtFixedRate(this::checkSignIn, first, interval / 2, TimeUnit.NANOSECONDS));
     }
 
     /** The tunnel stays open while the brokers are unavailable. */

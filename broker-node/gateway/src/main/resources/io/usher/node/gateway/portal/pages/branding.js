@@ -1,7 +1,8 @@
 // The site's name, logo, colour, sign-in notice and help desk. Pages start with what this browser has seen last.
 import { accents } from "./accent.js";
-import { Refusal, call } from "./api.js";
+import { Refusal } from "./api.js";
 import { element } from "./dom.js";
+import { callAgain } from "./polling.js";
 import { text } from "./texts.js";
 
 /** @typedef {{ name?: string, logo?: string, colour?: string, notice?: string, helpDesk?: string }} Branding */
@@ -16,7 +17,7 @@ show();
 /** Asks the gateway. Nothing needs to wait for this, and without an answer the page stays as it is. */
 export async function refreshBranding() {
   try {
-    branding = await call("branding");
+    branding = await callAgain("branding");
   } catch (error) {
     if (!(error instanceof Refusal)) {
       throw error;

@@ -4,6 +4,7 @@ import { refreshBranding, setTitle, showMessage } from "./branding.js";
 import { byId, element } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
 import { replacePassword, signInWithPassword } from "./new-password.js";
+import { callAgain, repeat } from "./polling.js";
 import { downloadIfRemoteApp } from "./remote-app.js";
 import { withFailover } from "./retry.js";
 import { onSignOut, returnToDesktop, signOut } from "./sign-out.js";
@@ -95,7 +96,7 @@ function goOn() {
 }
 
 async function loadTiles() {
-  const answer = await (tiles ? call("tiles") : withFailover(() => call("tiles")));
+  const answer = await (tiles ? callAgain("tiles") : withFailover(() => callAgain("tiles")));
   if (visitor.user === undefined) {
     return;
   }
@@ -224,6 +225,6 @@ addEventListener("pageshow", ({ persisted }) => {
   }
   setTimeout(refresh, STARTING);
 });
-setInterval(refresh, REFRESH);
+repeat(refresh, REFRESH);
 refreshBranding();
 await attempt(start);

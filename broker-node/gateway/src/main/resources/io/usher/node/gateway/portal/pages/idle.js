@@ -4,6 +4,7 @@ import { isMovingFiles } from "./home-transfers.js";
 import { dropPicture } from "./interruption.js";
 import { sendInput } from "./ironrdp/input.js";
 import { dismiss, notify } from "./notice.js";
+import { onInput } from "./polling.js";
 import { text } from "./texts.js";
 
 /** The reason for a connection that has timed out. */
@@ -17,10 +18,7 @@ const RESTING_POINT = 100;
 /** @type {IdleTimer | undefined} */
 let running;
 
-// Before the RDP client loads, which keeps some events to itself.
-for (const type of ["keydown", "input", "pointerdown", "pointermove", "wheel"]) {
-  addEventListener(type, () => running?.noteInput(), { capture: true, passive: true });
-}
+onInput(() => running?.noteInput());
 
 /** Runs across automatic reconnects, and on the wall clock, so that a device wakes up without the desktop. */
 export class IdleTimer {

@@ -9,6 +9,7 @@ import { hasLoggedOff } from "./log-off.js";
 import { KEPT, ON_HOST } from "./logon.js";
 import { LAUNCH_FAILED } from "./logon-watch.js";
 import { HOST_LOST } from "./lost-host.js";
+import { pauseLongerIfUnused } from "./polling.js";
 import { problem, text } from "./texts.js";
 
 /** @typedef {{ name: string, kind: string }} Description */
@@ -138,7 +139,7 @@ export class Opening {
         onState(await this.refresh(seat, signal));
       }
       const interval = isStarting ? STARTING_INTERVAL : RUNNING_INTERVAL;
-      await pause(logon.isUrgent ? LOGON_INTERVAL : interval);
+      await (logon.isUrgent ? pause(LOGON_INTERVAL) : pauseLongerIfUnused(interval));
     }
   }
 

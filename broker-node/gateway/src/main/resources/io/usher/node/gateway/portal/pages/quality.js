@@ -1,6 +1,7 @@
 // The toolbar's sign of connection quality: the round-trip time to the gateway, which also grows on a full line.
 import { pause } from "./api.js";
 import { required } from "./elements.js";
+import { pauseLongerIfUnused } from "./polling.js";
 import { text } from "./texts.js";
 
 const INTERVAL = 2_000;
@@ -18,7 +19,7 @@ export async function showQuality(ended) {
   });
   /** @type {number[]} */
   let times = [];
-  for (await pause(INTERVAL); !ended.aborted; await pause(INTERVAL)) {
+  for (await pause(INTERVAL); !ended.aborted; await pauseLongerIfUnused(INTERVAL)) {
     times = document.hidden ? [] : [...times, await roundTrip()].slice(-SAMPLES);
     if (times.length > 1 && !ended.aborted) {
       show([...times].sort((a, b) => a - b)[(times.length - 1) >> 1]);

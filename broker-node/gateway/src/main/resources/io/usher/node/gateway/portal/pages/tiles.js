@@ -64,7 +64,7 @@ function words(name, note) {
 }
 
 function icon(tile) {
-  if (tile.icon.startsWith("data:image/png;")) {
+  if (tile.icon.includes("/")) {
     return element("span", { class: "icon" }, element("img", { src: tile.icon, alt: "" }));
   }
   const name = tile.icon || tile.kind;
