@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proposes the steps of schedules whose time has come. It keeps no state: finished steps are recorded in the replicated
- * state, and the core refuses to repeat them, so that a step runs once even if this primary dies right after its
- * proposal and the next one proposes it again. Thread-safe.
+ * Proposes the steps of schedules whose time has come. Finished steps are recorded in the replicated state, and the
+ * core refuses to repeat them, so that a step runs once even if this primary dies right after its proposal and the next
+ * one proposes it again. Thread-safe.
  */
 final class ScheduleRunner extends PeriodicDuty {
 
@@ -33,6 +33,7 @@ final class ScheduleRunner extends PeriodicDuty {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleRunner.class);
 
+    private final NextStarts starts = new NextStarts();
     private volatile Set<LogPosition> unreadable = Set.of();
 
     ScheduleRunner(PrimaryTerm term, ReplicatedBroker broker) {
@@ -80,7 +81,7 @@ final class ScheduleRunner extends PeriodicDuty {
         return due;
     }
 
-    static Optional<RunScheduleStep> due(Schedule schedule, LogTime now) {
+    Optional<RunScheduleStep> due(Schedule schedule, LogTime now) {
         if (!schedule.isUnderWay()) {
             return nextStart(schedule, now)
                     .filter(start -> isDue(schedule, 0, start, now))
@@ -97,7 +98,7 @@ final class ScheduleRunner extends PeriodicDuty {
         return !start.plus(schedule.settings().steps().get(step).offset()).isAfter(now);
     }
 
-    private static Optional<LogTime> nextStart(Schedule schedule, LogTime now) {
+    private Optional<LogTime> nextStart(Schedule schedule, LogTime now) {
         Duration untilFirstStep = schedule.settings().steps().get(0).offset();
         // A step before the start may have been due when the schedule did not exist, or while the last occurrence was
         // running.
@@ -110,9 +111,7 @@ final class ScheduleRunner extends PeriodicDuty {
             return schedule.settings().once().filter(start -> !earliest.isAfter(start));
         }
         LogTime before = new LogTime(Math.max(0, earliest.epochMillis() - 1));
-        return Recurrence.parse(
-                        schedule.settings().recurrence(), schedule.settings().zone())
-                .next(before);
+        return starts.after(schedule.settings(), before);
     }
 
     /** The time from which another occurrence can begin. */

@@ -109,7 +109,7 @@ class ScheduleRunnerTest {
         LogTime start = now().plus(Duration.ofMinutes(10));
         plan(Optional.of(start), "");
         site.elapse(Duration.ofMinutes(10));
-        Optional<RunScheduleStep> seenByTheNext = ScheduleRunner.due(schedule(), now());
+        Optional<RunScheduleStep> seenByTheNext = runner.due(schedule(), now());
         runner.tick();
         long revision = site.host("h1").changed().index();
 
