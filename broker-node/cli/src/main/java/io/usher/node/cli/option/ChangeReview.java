@@ -56,7 +56,7 @@ final class ChangeReview implements BrokerClient.Review {
     }
 
     /** Prints the consequences in an answer, and returns whether any needs a confirmation. */
-    private boolean show(Message answer) {
+    private synchronized boolean show(Message answer) {
         ResponseHeader header =
                 (ResponseHeader) answer.getField(answer.getDescriptorForType().findFieldByName("header"));
         for (Consequence consequence : header.getConsequencesList()) {

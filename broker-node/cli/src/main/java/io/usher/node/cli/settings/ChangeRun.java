@@ -10,22 +10,25 @@ import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.schema.Changes;
-import io.usher.node.cli.settings.PlannedChange.FollowUp;
 import io.usher.node.config.option.RawValue;
 import io.usher.proto.v1.ChangeSettingsRequest;
 import io.usher.proto.v1.SettingsChange;
 import io.usher.proto.v1.SettingsChange.Result;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
-/** Executes a plan atomically. Follow-ups get a dry run before that, and are sent one by one after it. */
+/** Executes a plan atomically. Follow-ups get a dry run before that, and are sent after it, several at a time. */
 public final class ChangeRun {
 
     /** Most changes that a site makes together. */
@@ -33,6 +36,9 @@ public final class ChangeRun {
 
     /** Largest size of those changes: 1 MiB, less the request around them. */
     static final int MAX_BYTES = (1 << 20) - 5 * MAX_CHANGES;
+
+    /** How many follow-ups are under way at a time. None depends on another. */
+    static final int AT_ONCE = 16;
 
     private static final Pattern PLACE = Pattern.compile("changes\\[(\\d+)](?:\\.(.*))?");
 
@@ -209,25 +215,33 @@ public final class ChangeRun {
     }
 
     private Outcome followUp(String requestId) {
-        List<SettingsChange> results = new ArrayList<>();
-        List<Refused> ended = new ArrayList<>();
-        Optional<CallFailedException> failure = Optional.empty();
-        for (PlannedChange step : plan) {
-            SettingsChange.Builder change = step.change().toBuilder();
-            Optional<Message> request = step.followUp().map(FollowUp::request);
-            if (request.isPresent() && failure.isPresent()) {
-                change.setResult(Result.RESULT_NOT_TRIED);
-            } else if (request.isPresent()) {
-                failure = make(
-                        request.get(), requestId + " follow-up " + step.change().getObject());
-                failure.ifPresent(refusal -> ended.add(refused(step, refusal)));
-                change.setResult(failure.isPresent() ? Result.RESULT_FAILED : Result.RESULT_DONE);
-            } else if (step.isSent()) {
-                change.setResult(Result.RESULT_DONE);
-            }
-            results.add(change.build());
+        Map<PlannedChange, CallFailedException> failures = Collections.synchronizedMap(new LinkedHashMap<>());
+        List<SettingsChange> results = plan.stream()
+                .gather(Gatherers.mapConcurrent(AT_ONCE, step -> followUp(step, requestId, failures)))
+                .toList();
+        return new Outcome(
+                results,
+                failures.entrySet().stream()
+                        .map(failed -> refused(failed.getKey(), failed.getValue()))
+                        .toList(),
+                failures.values().stream().findFirst());
+    }
+
+    /** Returns the change with its result. Nothing is sent once another follow-up has failed. */
+    private SettingsChange followUp(
+            PlannedChange step, String requestId, Map<PlannedChange, CallFailedException> failures) {
+        SettingsChange.Builder change = step.change().toBuilder();
+        if (step.followUp().isEmpty()) {
+            return step.isSent() ? change.setResult(Result.RESULT_DONE).build() : step.change();
         }
-        return new Outcome(results, ended, failure);
+        if (!failures.isEmpty()) {
+            return change.setResult(Result.RESULT_NOT_TRIED).build();
+        }
+        Optional<CallFailedException> failure =
+                make(step.followUp().get().request(), requestId + " follow-up " + change.getObject());
+        failure.ifPresent(refusal -> failures.put(step, refusal));
+        return change.setResult(failure.isPresent() ? Result.RESULT_FAILED : Result.RESULT_DONE)
+                .build();
     }
 
     private static Refused refused(PlannedChange step, CallFailedException failure) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Fits a plan into one request by taking its icons out. About 45 large ones fill a request, and nothing depends on an
- * icon, so they follow one by one while all other changes stay atomic.
+ * icon, so they follow separately while all other changes stay atomic.
  */
 final class LateIcons {
 

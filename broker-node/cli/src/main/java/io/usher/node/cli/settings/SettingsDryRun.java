@@ -7,11 +7,13 @@ import io.usher.client.Failure;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.schema.Changes;
+import io.usher.proto.v1.SettingsChange;
 import io.usher.proto.v1.SettingsChange.Change;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /** Asks a site whether it would take every follow-up of a plan, before any change is made. */
 final class SettingsDryRun {
@@ -23,20 +25,21 @@ final class SettingsDryRun {
 
     /** Tries every follow-up; empty when the site would take them all. */
     static Optional<Refused> of(List<PlannedChange> plan, BrokerClient broker) {
-        Set<String> planned = new HashSet<>();
+        Set<String> planned = plan.stream()
+                .map(PlannedChange::change)
+                .filter(change -> change.getChange() == Change.CHANGE_CREATE)
+                .map(SettingsChange::getObject)
+                .collect(Collectors.toSet());
         try (BrokerClient trial = broker.asDryRun()) {
-            for (PlannedChange step : plan) {
-                Optional<CallFailedException> failure =
-                        step.followUp().flatMap(later -> failure(later.trial(), trial, planned));
-                if (failure.isPresent()) {
-                    return Optional.of(new Refused(step, failure.get()));
-                }
-                if (step.change().getChange() == Change.CHANGE_CREATE) {
-                    planned.add(step.change().getObject());
-                }
-            }
+            return plan.stream()
+                    .filter(step -> step.followUp().isPresent())
+                    .gather(Gatherers.mapConcurrent(
+                            ChangeRun.AT_ONCE,
+                            step -> failure(step.followUp().orElseThrow().trial(), trial, planned)
+                                    .map(failure -> new Refused(step, failure))))
+                    .flatMap(Optional::stream)
+                    .findFirst();
         }
-        return Optional.empty();
     }
 
     private static Optional<CallFailedException> failure(Message request, BrokerClient trial, Set<String> planned) {
@@ -48,7 +51,7 @@ final class SettingsDryRun {
         }
     }
 
-    /** A dry run creates nothing, so an object that an earlier step would create is not found. */
+    /** A dry run creates nothing, so an object that another step would create is not found. */
     private static boolean misses(Failure failure, Set<String> planned) {
         return failure.code() == Status.Code.NOT_FOUND
                 && failure.metadata().entrySet().stream()

@@ -44,9 +44,7 @@ record AccessEffects(Transition change, Findings found) {
     void find() {
         findBlocks();
         List<Resource> changed = change.events(Event.FolderChanged.class).isEmpty()
-                ? change.events(Event.ResourceChanged.class).stream()
-                        .map(Event.ResourceChanged::resource)
-                        .toList()
+                ? changedResources()
                 : List.copyOf(change.after().resources());
         changed.forEach(is -> change.before().resource(is.id()).ifPresent(was -> compare(was, is)));
         change.events(Event.ResourceDeleted.class).forEach(event -> add(WITHDRAWN, event.resource(), ""));
@@ -54,15 +52,22 @@ record AccessEffects(Transition change, Findings found) {
         change.events(Event.RoleRevoked.class).forEach(event -> add(REVOKED, event.grant()));
     }
 
+    private List<Resource> changedResources() {
+        return change.events(Event.ResourceChanged.class).stream()
+                .map(Event.ResourceChanged::resource)
+                .toList();
+    }
+
     /** A change to one resource can block or allow transfers in every resource of its pools. */
     private void findBlocks() {
-        if (change.events(Event.ResourceChanged.class).isEmpty()
+        if (changedResources().isEmpty()
                 && change.events(Event.ResourceDeleted.class).isEmpty()) {
             return;
         }
         PoolBlocks before = change.before().poolBlocks();
         PoolBlocks after = change.after().poolBlocks();
-        for (Resource is : change.after().resources()) {
+        for (Resource is :
+                before.equals(after) ? changedResources() : change.after().resources()) {
             List<Transfer> blocked =
                     change.before().resource(is.id()).map(before::effective).orElse(List.of());
             if (!after.effective(is).containsAll(blocked)) {
