@@ -21,14 +21,8 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
-/**
- * Reads the identity from a client certificate, which the connection has verified. Bounded for certificates of any
- * content.
- */
+/** Reads the identity from a client certificate, which the connection has verified. TLS limits its size. */
 final class CertificateNames {
-
-    /** Number of names that are read; further ones are ignored. */
-    private static final int MAX = 32;
 
     private static final int EMAIL = 1;
     private static final int DNS = 2;
@@ -59,7 +53,7 @@ final class CertificateNames {
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
         String user = byKind.get("cn").stream().findFirst().orElse("");
-        return new Identity(names.stream().limit(MAX).toList(), user, hosts, byKind.get("ou"));
+        return new Identity(names, user, hosts, byKind.get("ou"));
     }
 
     /** Only the most specific common name counts, since a holder has one. */

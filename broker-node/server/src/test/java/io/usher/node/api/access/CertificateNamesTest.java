@@ -9,6 +9,8 @@ import java.security.KeyPairGenerator;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
@@ -32,6 +34,14 @@ class CertificateNamesTest {
 
         assertThat(identity.hosts()).containsExactly("srv01.corp.example");
         assertThat(identity.names()).as("as roles are granted to it").contains("cn:SRV01.corp.example");
+    }
+
+    @Test
+    void keepsEveryNameOfACertificateWithMany() throws Exception {
+        String units =
+                IntStream.range(0, 100).mapToObj(n -> "OU=unit" + n + ",").collect(Collectors.joining());
+
+        assertThat(CertificateNames.of(certificate(units + "CN=Alice")).names()).hasSize(101);
     }
 
     private static X509Certificate certificate(String subject) throws Exception {
