@@ -41,5 +41,6 @@ find_etcd() {
 
 # Replaces the shell by a tool: class name, then its arguments.
 run_tool() {
-  exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC "-Dusher.home=$root/broker-node/target/usher" -cp "$tools_jar" "$@"
+  exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED \
+    "-Dusher.home=$root/broker-node/target/usher" -cp "$tools_jar" "$@"
 }

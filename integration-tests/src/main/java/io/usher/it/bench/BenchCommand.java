@@ -1,7 +1,9 @@
 package io.usher.it.bench;
 
 import com.google.common.primitives.Booleans;
+import io.usher.it.cluster.ClusterBuilder;
 import io.usher.it.cluster.Installation;
+import io.usher.it.cluster.SiteTls;
 import io.usher.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,6 +79,11 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--cold", description = "Measures new brokers: their start, and their first logon storm.")
     private boolean cold;
 
+    @Option(names = "--tls", description = "Uses mutual TLS for Usher and etcd, among the servers too.")
+    private boolean withTls;
+
+    private Optional<SiteTls> tls = Optional.empty();
+
     @Option(names = "--heap", description = "A fixed heap for each broker. Default: that of 'usher server'.")
     private Optional<String> heap = Optional.empty();
 
@@ -101,6 +108,9 @@ public final class BenchCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "expected only one of --steady, --idle and --cold");
         }
         Path folder = Files.createDirectories(out).toAbsolutePath();
+        if (withTls) {
+            tls = Optional.of(SiteTls.create(folder.resolve("tls")));
+        }
         if (idle.isPresent()) {
             IdleBench.run(folder.resolve("usher"), idle.get(), BenchCommand::say);
             return 0;
@@ -129,6 +139,10 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
+    private ClusterBuilder cluster() {
+        return TestCluster.aCluster().withTls(tls);
+    }
+
     private List<String> jvmOptions() {
         return Stream.concat(UsherSite.fixedHeap(heap).stream(), jvm.stream()).toList();
     }
@@ -144,12 +158,12 @@ public final class BenchCommand implements Callable<Integer> {
 
     private int measureCold(Path folder) throws IOException, InterruptedException {
         Map<String, Function<Path, ReplicatedServers>> systems = new LinkedHashMap<>();
-        systems.put("Usher", in -> UsherSite.start(TestCluster.aCluster(), in, jvmOptions()));
+        systems.put("Usher", in -> UsherSite.start(cluster(), in, jvmOptions()));
         beside.map(this::installation)
-                .ifPresent(home -> systems.put(
-                        "beside", in -> UsherSite.start(TestCluster.aCluster().from(home), in, jvmOptions())));
+                .ifPresent(home ->
+                        systems.put("beside", in -> UsherSite.start(cluster().from(home), in, jvmOptions())));
         if (!withoutEtcd && EtcdCluster.isInstalled()) {
-            systems.put(ColdReport.ETCD, in -> EtcdCluster.start(in, false));
+            systems.put(ColdReport.ETCD, in -> EtcdCluster.start(in, tls));
         }
         ColdBench.Plan plan = quick ? ColdBench.Plan.QUICK : ColdBench.Plan.FULL;
         String table = new ColdBench(systems, plan, folder, BenchCommand::say)
@@ -162,7 +176,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private int holdOn(Duration time, Path folder) throws InterruptedException {
-        try (UsherSite site = UsherSite.start(TestCluster.aCluster(), folder.resolve("usher"), jvmOptions())) {
+        try (UsherSite site = UsherSite.start(cluster(), folder.resolve("usher"), jvmOptions())) {
             SteadyLoad.Result result = new SteadyLoad(site, BenchCommand::say).run(time);
             System.out.print(result.text());
             return result.isWithoutFault() ? 0 : 1;
@@ -177,10 +191,11 @@ public final class BenchCommand implements Callable<Integer> {
 
     private BenchReport measure(BenchPlan plan, Path folder) throws IOException, InterruptedException {
         Optional<UsherSite> other = beside.map(this::installation)
-                .map(home ->
-                        UsherSite.start(TestCluster.aCluster().from(home), folder.resolve("beside"), jvmOptions()));
-        try (Peers peers = Peers.start(folder, !withoutEtcd, !withoutPostgres, other, BenchCommand::say);
-                UsherSite site = UsherSite.start(TestCluster.aCluster(), folder.resolve("usher"), jvmOptions())) {
+                .map(home -> UsherSite.start(cluster().from(home), folder.resolve("beside"), jvmOptions()));
+        Optional<Function<Path, EtcdCluster>> etcd =
+                withoutEtcd ? Optional.empty() : Optional.of(in -> EtcdCluster.start(in, tls));
+        try (Peers peers = Peers.start(folder, etcd, !withoutPostgres, other, BenchCommand::say);
+                UsherSite site = UsherSite.start(cluster(), folder.resolve("usher"), jvmOptions())) {
             List<BenchRow> rows = BenchRow.all(site, peers);
             double compiling = new WarmUp(rows, BenchCommand::say).run(plan.warmUp());
             BenchReport.Machine machine = BenchReport.Machine.thisOne(peers.versions(), compiling);

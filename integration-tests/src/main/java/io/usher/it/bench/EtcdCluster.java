@@ -1,15 +1,17 @@
 package io.usher.it.bench;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import io.usher.it.client.Endpoint;
 import io.usher.it.cluster.LinkState;
 import io.usher.it.cluster.OsProcess;
 import io.usher.it.cluster.PeerProxies;
+import io.usher.it.cluster.SiteTls;
 import io.usher.it.cluster.Waiting;
 import io.usher.testing.FreePorts;
 import java.io.IOException;
@@ -37,6 +39,7 @@ public final class EtcdCluster implements ReplicatedServers {
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
     private final Path folder;
+    private final Optional<SiteTls> tls;
     private final Map<String, OsProcess> members = new ConcurrentHashMap<>();
     private final Map<String, Ports> ports = new TreeMap<>();
     private final PeerProxies proxies = new PeerProxies(() -> Maps.transformValues(members, OsProcess::pid));
@@ -51,7 +54,8 @@ public final class EtcdCluster implements ReplicatedServers {
         }
     }
 
-    private EtcdCluster(Path folder, boolean isRelayed) {
+    private EtcdCluster(Path folder, boolean isRelayed, Optional<SiteTls> tls) {
+        this.tls = tls;
         this.folder = folder;
         for (int i = 0; i < SIZE; i++) {
             int client = FreePorts.next(2);
@@ -89,7 +93,13 @@ public final class EtcdCluster implements ReplicatedServers {
     /** Starts the members and waits for a leader. Relayed ones talk through proxies, as {@link #setLinksOf} needs. */
     public static EtcdCluster start(Path folder, boolean isRelayed) {
         createFolder(folder);
-        return new EtcdCluster(folder, isRelayed);
+        return new EtcdCluster(folder, isRelayed, Optional.empty());
+    }
+
+    /** Starts members that require the same certificates as the brokers of a site, if there is a CA. */
+    static EtcdCluster start(Path folder, Optional<SiteTls> tls) {
+        createFolder(folder);
+        return new EtcdCluster(folder, false, tls);
     }
 
     @Override
@@ -113,7 +123,7 @@ public final class EtcdCluster implements ReplicatedServers {
                 .map(member -> member + "=" + url(portsOf(member).advertisedPeer()))
                 .collect(Collectors.joining(","));
         Ports own = portsOf(name);
-        List<String> command = List.of(
+        List<String> command = Lists.newArrayList(
                 "etcd",
                 "--name=" + name,
                 "--data-dir=" + folder.resolve(name),
@@ -124,11 +134,21 @@ public final class EtcdCluster implements ReplicatedServers {
                 "--initial-cluster=" + all,
                 "--initial-cluster-state=new",
                 "--log-level=error");
+        tls.map(site -> site.authority().directoryOf("b1"))
+                .ifPresent(files -> command.addAll(List.of(
+                        "--cert-file=" + files.apiCertificate(),
+                        "--key-file=" + files.apiKey(),
+                        "--trusted-ca-file=" + files.authority(),
+                        "--client-cert-auth",
+                        "--peer-cert-file=" + files.peerCertificate(),
+                        "--peer-key-file=" + files.peerKey(),
+                        "--peer-trusted-ca-file=" + files.brokersAuthority(),
+                        "--peer-client-cert-auth")));
         members.put(name, OsProcess.start("etcd " + name, command, folder.resolve(name + ".log")));
     }
 
-    private static String url(int port) {
-        return "http://127.0.0.1:" + port;
+    private String url(int port) {
+        return (tls.isPresent() ? "https" : "http") + "://127.0.0.1:" + port;
     }
 
     private Ports portsOf(String member) {
@@ -158,7 +178,7 @@ public final class EtcdCluster implements ReplicatedServers {
 
     /** Returns a target for puts of new keys. */
     Target puts(int inFlight) {
-        return new GrpcTarget<>(primary(), inFlight, EtcdMessages.put(), this::nextPut);
+        return new GrpcTarget<>(this::connectToPrimary, inFlight, EtcdMessages.put(), this::nextPut);
     }
 
     private byte[] nextPut() {
@@ -169,6 +189,11 @@ public final class EtcdCluster implements ReplicatedServers {
     @Override
     public List<String> addresses() {
         return ports.values().stream().map(Ports::address).toList();
+    }
+
+    @Override
+    public ManagedChannel connect(String address) {
+        return ProbeTarget.channel(address, tls.map(SiteTls::administrator).orElse(Endpoint.PLAIN));
     }
 
     @Override
@@ -203,9 +228,7 @@ public final class EtcdCluster implements ReplicatedServers {
 
     /** Empty if the member does not answer. */
     private Optional<byte[]> call(String member, MethodDescriptor<byte[], byte[]> method, byte[] request) {
-        ManagedChannel channel = NettyChannelBuilder.forTarget(portsOf(member).address())
-                .usePlaintext()
-                .build();
+        ManagedChannel channel = connect(portsOf(member).address());
         try {
             return Optional.of(ClientCalls.blockingUnaryCall(
                     channel, method, CallOptions.DEFAULT.withDeadlineAfter(1, TimeUnit.SECONDS), request));

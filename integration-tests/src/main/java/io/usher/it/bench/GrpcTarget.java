@@ -5,7 +5,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -33,21 +32,16 @@ final class GrpcTarget<Q, A> implements Target {
     /**
      * Connects.
      *
-     * @param address host:port
+     * @param server opens a connection
      * @param inFlight number of concurrent calls
      * @param requests returns a new request for each call; thread-safe
      */
-    GrpcTarget(String address, int inFlight, MethodDescriptor<Q, A> method, Supplier<Q> requests) {
+    GrpcTarget(Supplier<ManagedChannel> server, int inFlight, MethodDescriptor<Q, A> method, Supplier<Q> requests) {
         this.method = method;
         this.requests = requests;
         int connections = (inFlight + CALLS_PER_CONNECTION - 1) / CALLS_PER_CONNECTION;
-        this.channels = IntStream.range(0, connections)
-                .mapToObj(i -> NettyChannelBuilder.forTarget(address)
-                        .usePlaintext()
-                        .directExecutor()
-                        .disableRetry()
-                        .build())
-                .toList();
+        this.channels =
+                IntStream.range(0, connections).mapToObj(i -> server.get()).toList();
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -17,16 +18,20 @@ import java.util.stream.Stream;
 record Peers(Optional<EtcdCluster> etcd, Optional<PostgresServer> postgres, Optional<UsherSite> beside)
         implements AutoCloseable {
 
-    /** Starts the systems that are installed on this machine. */
+    /**
+     * Starts the systems that are installed on this machine.
+     *
+     * @param etcd starts it; empty to leave it out
+     */
     static Peers start(
             Path folder,
-            boolean withEtcd,
+            Optional<Function<Path, EtcdCluster>> etcd,
             boolean withPostgres,
             Optional<UsherSite> beside,
             Consumer<String> progress) {
         return new Peers(
-                isThere("etcd", withEtcd, EtcdCluster.isInstalled(), progress)
-                        ? Optional.of(EtcdCluster.start(folder.resolve("etcd"), false))
+                isThere("etcd", etcd.isPresent(), EtcdCluster.isInstalled(), progress)
+                        ? etcd.map(start -> start.apply(folder.resolve("etcd")))
                         : Optional.empty(),
                 isThere("PostgreSQL", withPostgres, PostgresServer.isInstalled(), progress)
                         ? Optional.of(PostgresServer.start(folder.resolve("postgres.log")))

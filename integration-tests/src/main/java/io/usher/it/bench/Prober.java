@@ -2,7 +2,6 @@ package io.usher.it.bench;
 
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.usher.node.process.DaemonThreads;
@@ -53,14 +52,7 @@ public final class Prober implements AutoCloseable {
         this.site = site;
         this.limit = limit;
         this.first = first;
-        this.brokers = site.addresses().stream()
-                .map(address -> NettyChannelBuilder.forTarget(address)
-                        .usePlaintext()
-                        .directExecutor()
-                        .disableRetry()
-                        .build())
-                .map(ManagedChannel.class::cast)
-                .toList();
+        this.brokers = site.addresses().stream().map(site::connect).toList();
     }
 
     /** Sends the next probes to this member first. */

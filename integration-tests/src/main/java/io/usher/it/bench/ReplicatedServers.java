@@ -1,5 +1,6 @@
 package io.usher.it.bench;
 
+import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,6 +19,10 @@ interface ReplicatedServers extends Servers, ProbeTarget, AutoCloseable {
 
     /** Returns the address of the current primary. */
     String primary();
+
+    default ManagedChannel connectToPrimary() {
+        return connect(primary());
+    }
 
     void killPrimary();
 

@@ -1,7 +1,6 @@
 package io.usher.it.bench;
 
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.usher.client.AssignmentSender;
 import io.usher.proto.v1.AssignSessionRequest;
 import java.time.Duration;
@@ -26,24 +25,20 @@ final class StreamTarget implements Target {
     /**
      * Connects.
      *
-     * @param address host:port
+     * @param server opens a connection
      * @param inFlight number of concurrent requests
      * @param requests returns a new request each time; thread-safe
      */
-    StreamTarget(String address, int inFlight, Supplier<AssignSessionRequest> requests) {
+    StreamTarget(Supplier<ManagedChannel> server, int inFlight, Supplier<AssignSessionRequest> requests) {
         this.requests = requests;
         this.channels = IntStream.range(0, (inFlight + PER_STREAM - 1) / PER_STREAM)
-                .mapToObj(i -> NettyChannelBuilder.forTarget(address)
-                        .usePlaintext()
-                        .directExecutor()
-                        .disableRetry()
-                        .build())
+                .mapToObj(i -> server.get())
                 .toList();
     }
 
     /** Returns a target for assignments of new users at the primary of a site. */
     static StreamTarget to(UsherSite site, int inFlight) {
-        return new StreamTarget(site.primary(), inFlight, site::assignment);
+        return new StreamTarget(site::connectToPrimary, inFlight, site::assignment);
     }
 
     @Override

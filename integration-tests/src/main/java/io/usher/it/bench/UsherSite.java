@@ -2,6 +2,7 @@ package io.usher.it.bench;
 
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.util.Durations;
+import io.grpc.ManagedChannel;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthGrpc;
@@ -11,10 +12,12 @@ import io.usher.it.client.Endpoint;
 import io.usher.it.client.UsherClient;
 import io.usher.it.cluster.ClusterBuilder;
 import io.usher.it.cluster.ServerProcess;
+import io.usher.it.cluster.SiteTls;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
 import io.usher.it.traffic.Farm;
 import io.usher.node.agent.process.SimulatedHosts;
+import io.usher.node.pki.TlsDirectory;
 import io.usher.node.wire.BrokerSecurity;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
@@ -65,7 +68,7 @@ public final class UsherSite implements ReplicatedServers {
 
     private final Startup startup;
 
-    private UsherSite(TestCluster cluster, long started) {
+    private UsherSite(TestCluster cluster, Optional<SiteTls> tls, long started) {
         this.cluster = cluster;
         this.endpoints = cluster.endpoints();
         this.client = cluster.client();
@@ -77,23 +80,27 @@ public final class UsherSite implements ReplicatedServers {
                 Pool.newBuilder()
                         .setMaxSessionsPerHost(SEATS)
                         .setTicketLifetime(Durations.fromSeconds(TICKET_LIFETIME.toSeconds())));
-        this.hosts = startHosts(cluster.endpoints());
+        this.hosts = startHosts(tls);
         Waiting.until("all hosts registered", LIMIT, () -> pool().getHostCount() == HOSTS);
     }
 
-    private static SimulatedHosts startHosts(List<Endpoint> brokers) {
-        SimulatedHosts.Settings settings = new SimulatedHosts.Settings(
-                HOSTS,
-                new HostId("bench"),
-                new PoolId(Farm.POOL),
-                brokers.stream().map(Endpoint::address).toList(),
-                new BrokerSecurity.None(),
-                0,
-                SEATS,
-                0,
-                Optional.empty());
+    private SimulatedHosts startHosts(Optional<SiteTls> tls) {
         try {
-            return SimulatedHosts.start(settings);
+            BrokerSecurity security = new BrokerSecurity.None();
+            if (tls.isPresent()) {
+                TlsDirectory own = tls.get().admitHosts(client, "bench", HOSTS);
+                security = new BrokerSecurity.MutualTls(own.authority(), own.clientCertificate(), own.clientKey());
+            }
+            return SimulatedHosts.start(new SimulatedHosts.Settings(
+                    HOSTS,
+                    new HostId("bench"),
+                    new PoolId(Farm.POOL),
+                    addresses(),
+                    security,
+                    0,
+                    SEATS,
+                    0,
+                    Optional.empty()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the simulated hosts", e);
         }
@@ -107,7 +114,7 @@ public final class UsherSite implements ReplicatedServers {
     public static UsherSite start(ClusterBuilder kind, Path folder, List<String> jvmOptions) {
         kind.withBrokers(3).asInProduction().withJvmOptions(jvmOptions.toArray(String[]::new));
         long started = System.nanoTime();
-        return new UsherSite(kind.startIn(folder), started);
+        return new UsherSite(kind.startIn(folder), kind.tls(), started);
     }
 
     /** Returns the JVM options for a fixed heap, such as 2g; none if there is no size. */
@@ -152,6 +159,11 @@ public final class UsherSite implements ReplicatedServers {
     }
 
     @Override
+    public ManagedChannel connect(String address) {
+        return ProbeTarget.channel(address, endpoints.getFirst().credentials());
+    }
+
+    @Override
     public Write<?, ?> nextWrite() {
         return new Write<>(SessionServiceGrpc.getAssignSessionMethod(), assignment());
     }
@@ -177,7 +189,8 @@ public final class UsherSite implements ReplicatedServers {
 
     /** Returns a target for assignments of new users. */
     GrpcTarget<AssignSessionRequest, AssignSessionResponse> assignments(int inFlight) {
-        return new GrpcTarget<>(primary(), inFlight, SessionServiceGrpc.getAssignSessionMethod(), this::assignment);
+        return new GrpcTarget<>(
+                this::connectToPrimary, inFlight, SessionServiceGrpc.getAssignSessionMethod(), this::assignment);
     }
 
     /** Returns a target for linearizable reads of one session. */
@@ -187,7 +200,8 @@ public final class UsherSite implements ReplicatedServers {
                 .getSession();
         GetSessionRequest request =
                 GetSessionRequest.newBuilder().setName(session).build();
-        return new GrpcTarget<>(primary(), inFlight, SessionServiceGrpc.getGetSessionMethod(), () -> request);
+        return new GrpcTarget<>(
+                this::connectToPrimary, inFlight, SessionServiceGrpc.getGetSessionMethod(), () -> request);
     }
 
     /**
@@ -196,7 +210,7 @@ public final class UsherSite implements ReplicatedServers {
      */
     GrpcTarget<HealthCheckRequest, HealthCheckResponse> echo(int inFlight) {
         return new GrpcTarget<>(
-                primary(), inFlight, HealthGrpc.getCheckMethod(), HealthCheckRequest::getDefaultInstance);
+                this::connectToPrimary, inFlight, HealthGrpc.getCheckMethod(), HealthCheckRequest::getDefaultInstance);
     }
 
     /** Returns a request of a new user. */

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
@@ -44,6 +45,11 @@ public final class PortalClient {
         post("/api/sign-in-link", Map.of("token", link.substring(link.indexOf('=') + 1)));
     }
 
+    /** Returns the tiles of the home page. */
+    public JsonNode tiles() throws IOException, InterruptedException {
+        return post("/api/tiles", Map.of());
+    }
+
     /** Returns the text of a resource's .rdp file. */
     public String rdpFile(String resource) throws IOException, InterruptedException {
         return post("/api/rdp-file", Map.of("resource", resource))
@@ -61,17 +67,39 @@ public final class PortalClient {
                 .orElseThrow(() -> new IllegalStateException("expected a file that leads through the gateway"));
     }
 
-    private JsonNode post(String path, Map<String, String> body) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(origin + path))
-                .timeout(LIMIT)
+    /** Opens a WebSocket on which the portal answers each text. */
+    public WebSocket heartbeats() {
+        return http.newWebSocketBuilder()
+                .header("origin", origin)
+                .buildAsync(
+                        URI.create(origin.replaceFirst("http", "ws") + "/api/heartbeat"), new WebSocket.Listener() {})
+                .join();
+    }
+
+    /** Downloads a file. */
+    public void get(String path) throws IOException, InterruptedException {
+        send(HttpRequest.newBuilder(URI.create(origin + path)));
+    }
+
+    /** Makes a call as a page does. */
+    public JsonNode post(String path, Map<String, String> body) throws IOException, InterruptedException {
+        return JSON.readTree(send(HttpRequest.newBuilder(URI.create(origin + path))
                 .header("origin", origin)
                 .header("content-type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)))
-                .build();
-        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+                .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)))));
+    }
+
+    private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        HttpResponse<String> response = http.send(request.timeout(LIMIT).build(), HttpResponse.BodyHandlers.ofString());
         if (response.statusCode() != 200) {
-            throw new IOException(path + " answered " + response.statusCode() + ": " + response.body());
+            throw new IOException(
+                    response.uri().getPath() + " answered " + response.statusCode() + ": " + response.body());
         }
-        return JSON.readTree(response.body());
+        return response.body();
+    }
+
+    /** Ends its connections. */
+    public void close() {
+        http.shutdownNow();
     }
 }

@@ -64,8 +64,7 @@ public final class UsherClient implements CallingClient, AutoCloseable {
     public void add(Endpoint endpoint) {
         channels.computeIfAbsent(
                 endpoint.broker(),
-                broker -> NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
-                        .usePlaintext()
+                broker -> NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port(), endpoint.credentials())
                         .intercept(marks)
                         .disableRetry()
                         .build());

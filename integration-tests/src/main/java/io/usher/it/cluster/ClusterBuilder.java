@@ -1,5 +1,6 @@
 package io.usher.it.cluster;
 
+import io.usher.it.client.Endpoint;
 import io.usher.testing.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ public final class ClusterBuilder {
     private int size = 3;
     private Optional<Installation> installation = Optional.empty();
     private Optional<Path> backup = Optional.empty();
+    private Optional<SiteTls> tls = Optional.empty();
     private boolean relayed;
     private boolean ownDisks;
     private boolean ownClocks;
@@ -75,6 +77,19 @@ public final class ClusterBuilder {
         return OwnClock.library().isPresent();
     }
 
+    /**
+     * Has three brokers use TLS, if there is a CA. Only the cluster's own clients get the administrator's certificate.
+     */
+    public ClusterBuilder withTls(Optional<SiteTls> certificates) {
+        tls = certificates;
+        return this;
+    }
+
+    /** Returns the CA, if the brokers use TLS. */
+    public Optional<SiteTls> tls() {
+        return tls;
+    }
+
     /** Puts a proxy into every link between brokers. */
     public ClusterBuilder withRelays() {
         relayed = true;
@@ -126,7 +141,12 @@ public final class ClusterBuilder {
             addresses.add(
                     relayed
                             ? new BrokerAddress(id, id + ".localhost", "127.0.1." + number, port)
-                            : new BrokerAddress(id, "127.0.0.1", "127.0.0.1", port));
+                            : new BrokerAddress(
+                                    id,
+                                    "127.0.0.1",
+                                    "127.0.0.1",
+                                    port,
+                                    tls.map(SiteTls::administrator).orElse(Endpoint.PLAIN)));
         }
         List<ServerProcess> brokers = new CopyOnWriteArrayList<>();
         Optional<Network> network =
@@ -153,7 +173,14 @@ public final class ClusterBuilder {
             BrokerAddress address, List<BrokerAddress> peers, Optional<Network> network, Path folder) {
         List<String> options = new ArrayList<>(jvmOptions);
         network.ifPresent(links -> options.add(links.jvmOption(address, folder)));
-        return new ServerProcess.Launch(installation.orElseGet(Installation::ofThisBuild), options, settings, peers);
+        Map<String, String> own = new TreeMap<>(settings);
+        tls.ifPresent(site -> {
+            own.put(
+                    "tls.directory",
+                    site.authority().directoryOf(address.id()).path().toString());
+            own.put("security.administrators", "['cn:" + SiteTls.ADMINISTRATOR + "']");
+        });
+        return new ServerProcess.Launch(installation.orElseGet(Installation::ofThisBuild), options, own, peers);
     }
 
     private static Map<String, Long> processIds(List<ServerProcess> brokers) {

@@ -1,5 +1,6 @@
 package io.usher.it.cluster;
 
+import com.google.common.collect.Lists;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,6 +40,11 @@ public record Installation(Path home, Path java) {
         return home.resolve("lib").resolve("server.options");
     }
 
+    /** Returns the command line that runs {@code bin/usher}, which chooses the shipped JVM options. */
+    public List<String> launcher(String... arguments) {
+        return Lists.asList(home.resolve("bin/usher").toString(), arguments);
+    }
+
     /** Returns the command line that runs {@code usher} with these arguments, without a shell in between. */
     public List<String> command(List<String> jvmOptions, List<String> arguments) {
         List<String> command = new ArrayList<>();
@@ -68,7 +74,9 @@ public record Installation(Path home, Path java) {
 
     /** As {@code bin/usher} does it for brokers. */
     private List<String> nativeCode() {
-        return List.of("-Djava.library.path=" + home.resolve("lib/native/META-INF/native"));
+        return List.of(
+                "--enable-native-access=ALL-UNNAMED",
+                "-Djava.library.path=" + home.resolve("lib/native/META-INF/native"));
     }
 
     private static Path jar(Path home) {

@@ -167,9 +167,7 @@ final class Demo implements AutoCloseable {
         }
         agents.add(OsProcess.start(
                 name,
-                Installation.ofThisBuild()
-                        .command(
-                                List.of("-XX:+UseSerialGC", "-Xmx256m"), List.of("agent", "--config", file.toString())),
+                Installation.ofThisBuild().launcher("agent", "--config", file.toString()),
                 folder.resolve(name + ".log")));
     }
 

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /** Connects to the RDP listener of a host like an RDP client: with a connection request that carries the ticket. */
-final class RdpClient {
+public final class RdpClient {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final int HEADER_BYTES = 11;
@@ -37,17 +37,22 @@ final class RdpClient {
      * @param endpoint host:port from the assignment
      */
     static Answer knock(String endpoint, String ticket) {
-        int colon = endpoint.lastIndexOf(':');
-        InetSocketAddress address =
-                new InetSocketAddress(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
         try (Socket socket = new Socket()) {
-            socket.connect(address, (int) LIMIT.toMillis());
-            socket.setSoTimeout((int) LIMIT.toMillis());
-            socket.getOutputStream().write(request(ticket));
-            return isConfirm(socket.getInputStream()) ? Answer.LET_IN : Answer.REFUSED;
+            return isLetIn(socket, endpoint, ticket) ? Answer.LET_IN : Answer.REFUSED;
         } catch (IOException e) {
             return Answer.NONE;
         }
+    }
+
+    /** Connects a new socket, which stays open, and returns whether the host has admitted the user. */
+    public static boolean isLetIn(Socket socket, String endpoint, String ticket) throws IOException {
+        int colon = endpoint.lastIndexOf(':');
+        InetSocketAddress address =
+                new InetSocketAddress(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
+        socket.connect(address, (int) LIMIT.toMillis());
+        socket.setSoTimeout((int) LIMIT.toMillis());
+        socket.getOutputStream().write(request(ticket));
+        return isConfirm(socket.getInputStream());
     }
 
     private static byte[] request(String ticket) {

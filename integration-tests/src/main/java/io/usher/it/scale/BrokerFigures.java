@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads figures of one broker from outside: from its files, its output and its JVM. */
-final class BrokerFigures {
+public final class BrokerFigures {
 
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-\\d+)?");
     private static final Pattern COPIED = Pattern.compile("snapshot at .*: copied in (\\d+) ms");
@@ -24,19 +24,20 @@ final class BrokerFigures {
     private BrokerFigures() {}
 
     /** @param segments the bytes in each file of the log, by its first index */
-    record LogSize(Map<String, Integer> segments) {
+    public record LogSize(Map<String, Integer> segments) {
 
         /** Returns the bytes that were written since; files that were purged meanwhile do not count. */
-        long since(LogSize before) {
+        public long since(LogSize before) {
             return segments.entrySet().stream()
                     .mapToLong(file -> file.getValue() - before.segments.getOrDefault(file.getKey(), 0))
                     .sum();
         }
     }
 
-    static LogSize logSize(ServerProcess broker) throws IOException {
+    /** Measures the log on a broker's disk. */
+    public static LogSize logSize(ServerProcess broker) throws IOException {
         Map<String, Integer> segments = new HashMap<>();
-        try (Stream<Path> files = Files.walk(broker.storage())) {
+        try (Stream<Path> files = Files.walk(broker.storage().resolve("raft"))) {
             for (Path file : files.toList()) {
                 Matcher name = SEGMENT.matcher(file.getFileName().toString());
                 if (name.matches()) {

@@ -116,7 +116,8 @@ public final class Farm {
         throw new IllegalStateException("expected an answer, found " + outcome);
     }
 
-    private static CreateResourceRequest publish(String id, String poolId, Resource.Builder resource) {
+    /** Returns the request that publishes a resource from a pool. */
+    public static CreateResourceRequest publish(String id, String poolId, Resource.Builder resource) {
         return CreateResourceRequest.newBuilder()
                 .setResourceId(id)
                 .setResource(resource.addPools("pools/" + poolId))

@@ -17,7 +17,7 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLSocket;
 
 /** A client's connection to the {@link ScreenSource}, directly or in a tunnel, which counts the bytes that arrive. */
-final class Download implements AutoCloseable {
+public final class Download implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final int HEADER_BYTES = 8;
@@ -26,7 +26,7 @@ final class Download implements AutoCloseable {
     private static final byte[] FIRST_PACKET = FirstPacket.offeringTls("Cookie: mstshash=bench");
 
     /** What surrounds the bytes. */
-    enum Framing {
+    public enum Framing {
         NONE,
         WEBSOCKET,
         TWO_CONNECTIONS
@@ -53,7 +53,8 @@ final class Download implements AutoCloseable {
     }
 
     /** Goes through the handshake, the token, the authorization and the channel of MS-TSGU. */
-    static Download tunnelled(SocketFactory sockets, int port, Framing framing, String token) throws IOException {
+    public static Download tunnelled(SocketFactory sockets, int port, Framing framing, String token)
+            throws IOException {
         Download download = new Download(sockets, port, framing);
         download.openTransport();
         byte[] text = token.getBytes(StandardCharsets.UTF_16LE);
@@ -131,7 +132,7 @@ final class Download implements AutoCloseable {
     }
 
     /** Waits for the host's next bytes in a tunnel. */
-    void awaitData() throws IOException {
+    public void awaitData() throws IOException {
         do {
             readPacket();
         } while (buffer.getInt(0) != DATA);

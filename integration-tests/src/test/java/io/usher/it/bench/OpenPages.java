@@ -1,0 +1,136 @@
+package io.usher.it.bench;
+
+import com.google.common.util.concurrent.Futures;
+import io.usher.it.client.PortalClient;
+import io.usher.it.traffic.Farm;
+import java.io.IOException;
+import java.net.http.WebSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntToDoubleFunction;
+
+/**
+ * Sends what 1,000 visible pages send while nobody uses them, at the intervals of their scripts. A tab has no RDP
+ * connection here: a heartbeat socket and a call stand for the heartbeats and the sign-in check of its relay.
+ */
+final class OpenPages {
+
+    static final String HEAD = "brokers %  gateway %";
+
+    private static final int PAGES = 1_000;
+    private static final Duration TIME = Duration.ofSeconds(20);
+
+    private static final Duration HEARTBEAT = Duration.ofMillis(500);
+
+    /** How often a page asks after a minute without input. */
+    private static final Duration UNUSED = Duration.ofMinutes(1);
+
+    private final LogonSite site;
+    private final List<Page> pages = new ArrayList<>();
+
+    private record Page(PortalClient browser, String version, String launch) {}
+
+    private interface Request {
+        void send(Page page) throws IOException, InterruptedException;
+    }
+
+    /** @param tick requests are sent only at multiples of it */
+    private record Habit(Duration interval, Duration tick, Request request) {
+
+        Habit(Duration interval, Request request) {
+            this(interval, Duration.ofNanos(1), request);
+        }
+    }
+
+    OpenPages(LogonSite site, List<PortalClient> browsers) throws IOException, InterruptedException {
+        this.site = site;
+        for (PortalClient browser : browsers) {
+            String launch = browser.post("/api/launch", Map.of("resource", Farm.DESKTOP))
+                    .required("launch")
+                    .asText();
+            String version = browser.tiles().path("version").asText();
+            for (int page = 0; page < PAGES / browsers.size(); page++) {
+                pages.add(new Page(browser, version, launch));
+            }
+        }
+    }
+
+    /** Returns the size of the body that answers a refresh of the home page. */
+    int bytesOfARefresh() throws IOException, InterruptedException {
+        return refresh(pages.getFirst()).length();
+    }
+
+    private static String refresh(Page page) throws IOException, InterruptedException {
+        return page.browser()
+                .post("/api/tiles", Map.of("known", page.version()))
+                .toString();
+    }
+
+    String none() throws InterruptedException {
+        return measure();
+    }
+
+    String homePages() throws InterruptedException {
+        return measure(new Habit(UNUSED, OpenPages::refresh));
+    }
+
+    String tabs() throws InterruptedException {
+        Map<Page, WebSocket> sockets = new IdentityHashMap<>();
+        pages.forEach(page -> sockets.put(page, page.browser().heartbeats()));
+        try {
+            return measure(
+                    new Habit(
+                            HEARTBEAT,
+                            page -> sockets.get(page).sendText("", true).join()),
+                    new Habit(
+                            Duration.ofSeconds(10),
+                            HEARTBEAT,
+                            page -> page.browser().post("/api/visitor", Map.of())),
+                    new Habit(
+                            UNUSED, page -> page.browser().post("/api/launch-state", Map.of("launch", page.launch()))),
+                    new Habit(UNUSED, page -> page.browser().get("/icon.svg")));
+        } finally {
+            sockets.values().forEach(WebSocket::abort);
+        }
+    }
+
+    /** Returns percentages of a core. If the machine cannot keep up, they are of the time that was planned. */
+    private String measure(Habit... habits) throws InterruptedException {
+        List<Callable<Void>> all = new ArrayList<>();
+        List<Duration> before = site.processorTimes();
+        long begin = System.nanoTime();
+        for (Habit habit : habits) {
+            for (int number = 0; number < pages.size(); number++) {
+                all.add(repeated(habit, begin, number));
+            }
+        }
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            threads.invokeAll(all).forEach(Futures::getUnchecked);
+        }
+        TimeUnit.NANOSECONDS.sleep(begin + TIME.toNanos() - System.nanoTime());
+        List<Duration> after = site.processorTimes();
+        IntToDoubleFunction percent =
+                part -> 100.0 * after.get(part).minus(before.get(part)).toNanos() / TIME.toNanos();
+        return String.format(Locale.ROOT, "%9.0f %10.0f", percent.applyAsDouble(0), percent.applyAsDouble(1));
+    }
+
+    /** The pages take turns, evenly spread over the interval. */
+    private Callable<Void> repeated(Habit habit, long begin, int number) {
+        long interval = habit.interval().toNanos();
+        return () -> {
+            for (long due = interval * number / pages.size(); due < TIME.toNanos(); due += interval) {
+                TimeUnit.NANOSECONDS.sleep(begin + due - due % habit.tick().toNanos() - System.nanoTime());
+                habit.request().send(pages.get(number));
+            }
+            return null;
+        };
+    }
+}
