@@ -149,7 +149,7 @@ class AgentSessionsGrpcTest {
 
         agent.say(changes.build());
         long before = revision();
-        agent.say(inventory(3, entry("x1", stays, State.STATE_ACTIVE)));
+        agent.say(inventory(3, entry("x1", "", State.STATE_ACTIVE)));
 
         assertThat(revision()).isEqualTo(before);
         assertThat(get(stays).getState()).isEqualTo(Session.State.STATE_ACTIVE);

@@ -43,7 +43,7 @@ export const CALLS = {
   "ResourceService/ListResources": ["pageSize", "pageToken", "consistency"],
   "ResourceService/ListUserResources": [
     "user", "groups", "clientName", "clientAddress", "clientOs", "gateway", "showHidden", "pageSize", "pageToken",
-    "consistency", "resource", "useKnownGroups", "groupsUnknown",
+    "consistency", "resource", "hashIcons", "useKnownGroups", "groupsUnknown",
   ],
   "RoleService/GetCaller": [],
   "RoleService/ListRoleGrants": ["pageSize", "pageToken", "consistency"],
@@ -537,7 +537,7 @@ export const MESSAGES = {
   "UserResource": {
     "resource": "text", "kind": "text", "displayName": "text", "folderPath": "text[]", "state": "text",
     "maintenanceMessage": "text", "visibility": "text", "stateOwner": "text", "filters": "FilterFinding[]",
-    "icon": "text", "commandLine": "text", "blockedTransfers": "text[]", "deletesFiles": "flag",
+    "icon": "text", "commandLine": "text", "blockedTransfers": "text[]", "deletesFiles": "flag", "iconSha256": "text",
   },
   "UserSecondFactors": {
     "user": "text", "totp": "flag", "passkeys": "number", "wrongCodes": "number", "unlockTime": "time",
