@@ -9,7 +9,7 @@ performance.now = () => now;
 globalThis.addEventListener = (type, listener) => listeners[type] = listener;
 const { callAgain, pauseLongerIfUnused } = await import("./polling.js");
 
-test("a page asks once a minute while nobody uses it, and as usual from the next input on", async (context) => {
+test("a page asks every 45 s while nobody uses it, and as usual from the next input on", async (context) => {
   context.mock.method(globalThis, "setTimeout", (run, milliseconds) => {
     now += milliseconds;
     if (now === inputAt) {
@@ -23,7 +23,7 @@ test("a page asks once a minute while nobody uses it, and as usual from the next
     await pauseLongerIfUnused(15_000);
     times.push(now / 1_000);
   }
-  assert.deepEqual(times, [15, 30, 45, 60, 120, 150, 165, 180]);
+  assert.deepEqual(times, [15, 30, 45, 90, 135, 150, 165, 180]);
 });
 
 test("an answer that has only the known version stands for the earlier one", async () => {

@@ -44,7 +44,10 @@ class LogonBenchmark {
                 measureStorms("after the start", system.getKey(), site, storms -> {});
             }
             try (LogonSite site = start(test, "full", system, HOSTS / 10)) {
-                add(logons, row("on 20 hosts", system.getKey(), "logon by gRPC") + new LogonStorms(site).byGrpc());
+                LogonStorms storms = new LogonStorms(site);
+                add(logons, row("20 empty hosts", system.getKey(), "one by one") + storms.oneByOne());
+                storms.byGrpc();
+                add(logons, row("20 full hosts", system.getKey(), "one by one") + storms.oneByOne());
             }
         }
         // The sites are idle at the same time, which shortens the run by minutes.

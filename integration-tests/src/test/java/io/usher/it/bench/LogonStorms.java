@@ -39,7 +39,8 @@ final class LogonStorms {
     /** Each takes three files of the agent, which often may open no more than 20,000. */
     private static final int BY_GRPC = 5_000;
 
-    private static final int THROUGH_PORTAL = 500;
+    private static final int THROUGH_PORTAL = 250;
+    private static final int ONE_BY_ONE = 200;
     private static final int ASSIGNMENTS = 10_000;
     private static final int AT_ONCE = 64;
     /** More sign-ins at a time from one address are refused. */
@@ -50,6 +51,8 @@ final class LogonStorms {
     private final LogonSite site;
     private final UsherClient client;
     private final Queue<PortalClient> browsers = new ConcurrentLinkedQueue<>();
+
+    private int turns;
 
     private interface Logon {
         void run(String user) throws Exception;
@@ -65,7 +68,16 @@ final class LogonStorms {
 
     /** Asks for a desktop and connects to the host. */
     String byGrpc() throws Exception {
-        return measure("grpc", BY_GRPC, AT_ONCE, user -> {
+        return byGrpc("grpc", BY_GRPC, AT_ONCE);
+    }
+
+    /** The same for users who come alone, so that no report of a host covers several of them. */
+    String oneByOne() throws Exception {
+        return byGrpc("alone" + ++turns + "-", ONE_BY_ONE, 1);
+    }
+
+    private String byGrpc(String prefix, int users, int atOnce) throws Exception {
+        return measure(prefix, users, atOnce, user -> {
             Assignment assignment = assign(user);
             assertThat(RdpClient.isLetIn(site.keep(new Socket()), assignment.getEndpoint(), assignment.getTicket()))
                     .as(user)

@@ -7,13 +7,14 @@ import java.io.IOException;
 import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToDoubleFunction;
 
@@ -30,8 +31,8 @@ final class OpenPages {
 
     private static final Duration HEARTBEAT = Duration.ofMillis(500);
 
-    /** How often a page asks after a minute without input. */
-    private static final Duration UNUSED = Duration.ofMinutes(1);
+    /** How often a page asks while it gets no input. */
+    private static final Duration UNUSED = Duration.ofSeconds(45);
 
     private final LogonSite site;
     private final List<Page> pages = new ArrayList<>();
@@ -57,9 +58,10 @@ final class OpenPages {
                     .required("launch")
                     .asText();
             String version = browser.tiles().path("version").asText();
-            for (int page = 0; page < PAGES / browsers.size(); page++) {
-                pages.add(new Page(browser, version, launch));
-            }
+            pages.add(new Page(browser, version, launch));
+        }
+        while (pages.size() < PAGES) {
+            pages.add(pages.get(pages.size() - browsers.size()));
         }
     }
 
@@ -74,22 +76,23 @@ final class OpenPages {
                 .toString();
     }
 
-    String none() throws InterruptedException {
+    String none() throws IOException, InterruptedException {
         return measure();
     }
 
-    String homePages() throws InterruptedException {
+    String homePages() throws IOException, InterruptedException {
         return measure(new Habit(UNUSED, OpenPages::refresh));
     }
 
-    String tabs() throws InterruptedException {
-        Map<Page, WebSocket> sockets = new IdentityHashMap<>();
-        pages.forEach(page -> sockets.put(page, page.browser().heartbeats()));
-        try {
-            return measure(
-                    new Habit(
-                            HEARTBEAT,
-                            page -> sockets.get(page).sendText("", true).join()),
+    String tabs() throws IOException, InterruptedException {
+        try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
+            List<Future<?>> heartbeats = new ArrayList<>();
+            for (Page page : pages) {
+                WebSocket socket = page.browser().heartbeats();
+                Runnable beat = () -> socket.sendText("", true).join();
+                heartbeats.add(timer.scheduleAtFixedRate(beat, 0, HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS));
+            }
+            String figures = measure(
                     new Habit(
                             Duration.ofSeconds(10),
                             HEARTBEAT,
@@ -97,13 +100,17 @@ final class OpenPages {
                     new Habit(
                             UNUSED, page -> page.browser().post("/api/launch-state", Map.of("launch", page.launch()))),
                     new Habit(UNUSED, page -> page.browser().get("/icon.svg")));
-        } finally {
-            sockets.values().forEach(WebSocket::abort);
+            heartbeats.stream().filter(Future::isDone).forEach(Futures::getUnchecked);
+            return figures;
         }
     }
 
     /** Returns percentages of a core. If the machine cannot keep up, they are of the time that was planned. */
-    private String measure(Habit... habits) throws InterruptedException {
+    private String measure(Habit... habits) throws IOException, InterruptedException {
+        // Browsers keep their connections for longer than the JDK's client does.
+        for (Page page : pages) {
+            page.browser().get("/icon.svg");
+        }
         List<Callable<Void>> all = new ArrayList<>();
         List<Duration> before = site.processorTimes();
         long begin = System.nanoTime();

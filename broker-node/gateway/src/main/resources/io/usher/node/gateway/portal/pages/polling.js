@@ -1,8 +1,9 @@
 // What a page asks for again and again must cost little, since a site has thousands of open pages.
 import { call, pause } from "./api.js";
 
-// A page without input for this long is not in use, and asks only once in this time.
-const UNUSED = 60_000;
+// A page without input for this long is not in use, and asks only once in this time. After a minute, the gateway would
+// have closed its connection.
+const UNUSED = 45_000;
 
 /** @type {Map<string, { version?: string }>} */
 const answers = new Map();
