@@ -21,7 +21,7 @@ final class ColdBench {
     private final ColdReport report;
 
     record Plan(int rounds, int writes, Duration idle) {
-        static final Plan FULL = new Plan(3, 20_000, Duration.ofMinutes(5));
+        static final Plan FULL = new Plan(3, 20_000, Duration.ofMinutes(2));
         static final Plan QUICK = new Plan(1, 2_000, Duration.ZERO);
     }
 
