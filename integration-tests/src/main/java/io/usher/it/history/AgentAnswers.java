@@ -28,6 +28,10 @@ final class AgentAnswers {
         }
         ConnectResponse.InventoryTaken taken = (ConnectResponse.InventoryTaken) answered.answer();
         ExpectedAnswer answer = expected.get(LogPosition.parse(taken.getAsOf()));
+        if (answer instanceof ExpectedAnswer.Partial partial) {
+            answer = new ExpectedAnswer.Done(
+                    taken.getEpoch() == partial.own().getEpoch() ? partial.own() : partial.full());
+        }
         if (answer instanceof ExpectedAnswer.Done done && isAnswerOrRepetition(taken, done.body())) {
             return Optional.empty();
         }

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.usher.core.Broker;
 import io.usher.core.Outcome;
 import io.usher.core.command.Answer;
+import io.usher.core.command.Answer.Binding;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.command.RedeemTicket;
@@ -13,6 +14,7 @@ import io.usher.core.command.Reply;
 import io.usher.core.command.ReportInventory;
 import io.usher.core.event.Event;
 import io.usher.core.model.LogTime;
+import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.UserName;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.counts.HostCounts;
@@ -31,6 +33,7 @@ import io.usher.node.api.mapping.SessionMapping;
 import io.usher.node.api.mapping.SiteMapping;
 import io.usher.proto.v1.Host;
 import io.usher.proto.v1.Session;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,13 +64,27 @@ final class ReplayedSite {
         return new Step(answer(outcome.reply(), next.command()), changes);
     }
 
-    private static ExpectedAnswer answer(Reply reply, Command command) {
+    private ExpectedAnswer answer(Reply reply, Command command) {
         if (reply instanceof Refusal refusal) {
             Map<String, String> details =
                     refusal.details().stream().collect(Collectors.toMap(Refusal.Detail::key, Refusal.Detail::value));
             return new ExpectedAnswer.Refused(refusal.reason(), details);
         }
+        if (reply instanceof Answer.InventoryTaken taken
+                && command instanceof ReportInventory inventory
+                && inventory.partial().isPresent()) {
+            var full = new Answer.InventoryTaken(taken.asOf(), taken.orders(), bindings(inventory.host()));
+            return new ExpectedAnswer.Partial(
+                    AgentMapping.toProto(taken, inventory.epoch()), AgentMapping.toProto(full, inventory.epoch()));
+        }
         return new ExpectedAnswer.Done(Responses.comparable(body((Answer) reply, command)));
+    }
+
+    private List<Binding> bindings(HostId host) {
+        return view().sessionsOn(host).stream()
+                .flatMap(session -> session.status().hostKey().map(key -> new Binding(key, session.id())).stream())
+                .sorted(Comparator.comparing(Binding::hostKey))
+                .toList();
     }
 
     private static Message body(Answer answer, Command command) {
