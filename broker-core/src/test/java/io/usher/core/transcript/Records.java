@@ -59,6 +59,8 @@ final class Records {
 
     /** Whether the type is a record that only gives a meaning to one value, as an identifier does. */
     static boolean isWrapper(Class<?> type) {
-        return type.isRecord() && type.getRecordComponents().length == 1;
+        return type.isRecord()
+                && type.getRecordComponents().length == 1
+                && type.getRecordComponents()[0].getType() != List.class;
     }
 }

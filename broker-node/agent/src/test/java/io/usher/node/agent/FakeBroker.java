@@ -47,10 +47,12 @@ public final class FakeBroker extends AgentServiceGrpc.AgentServiceImplBase impl
     /** What every stream ends with as soon as an agent speaks; empty for none. */
     volatile Optional<StatusRuntimeException> refusal = Optional.empty();
 
-    /** Whether it asks for partial inventories, and binds the sessions of the users that it knows. */
+    /** Whether it asks for partial inventories. */
     volatile boolean takesChanges;
 
+    /** For the bindings in its answers. */
     volatile Map<String, String> sessionOfUser = Map.of();
+
     volatile List<ConnectResponse.Order> orders = List.of();
 
     /** Whom it tells of when a host registers. */
@@ -212,12 +214,12 @@ public final class FakeBroker extends AgentServiceGrpc.AgentServiceImplBase impl
                 .addAllOrders(orders);
         if (takesChanges) {
             taken.getTermsBuilder().setPartialInventories(true);
-            inventory.getEntriesList().stream()
-                    .filter(entry -> sessionOfUser.containsKey(entry.getUser()))
-                    .forEach(entry -> taken.addBindingsBuilder()
-                            .setKey(entry.getKey())
-                            .setSession(sessionOfUser.get(entry.getUser())));
         }
+        inventory.getEntriesList().stream()
+                .filter(entry -> sessionOfUser.containsKey(entry.getUser()))
+                .forEach(entry -> taken.addBindingsBuilder()
+                        .setKey(entry.getKey())
+                        .setSession(sessionOfUser.get(entry.getUser())));
         return taken.build();
     }
 

@@ -138,8 +138,11 @@ export class Opening {
       if (!document.hidden || isStarting || logon.isUrgent) {
         onState(await this.refresh(seat, signal));
       }
-      const interval = isStarting ? STARTING_INTERVAL : RUNNING_INTERVAL;
-      await (logon.isUrgent ? pause(LOGON_INTERVAL) : pauseLongerIfUnused(interval));
+      if (logon.isUrgent || isStarting) {
+        await pause(logon.isUrgent ? LOGON_INTERVAL : STARTING_INTERVAL);
+      } else {
+        await pauseLongerIfUnused(RUNNING_INTERVAL);
+      }
     }
   }
 
