@@ -128,7 +128,7 @@ final class FakeSite implements AutoCloseable {
     /** Answers each report of a logon; empty for a failure. */
     final AtomicReference<Optional<ReportLogonResponse>> verdict = new AtomicReference<>(Optional.empty());
 
-    final AtomicReference<String> icon = new AtomicReference<>("");
+    volatile String icon = "";
     final AtomicReference<Resource.Kind> kind = new AtomicReference<>(Resource.Kind.KIND_DESKTOP);
     final AtomicReference<UnaryOperator<Assignment.Builder>> assigned = new AtomicReference<>(same -> same);
     final AtomicReference<UnaryOperator<PrepareLogonResponse.Builder>> prepared = new AtomicReference<>(same -> same);
@@ -278,14 +278,13 @@ final class FakeSite implements AutoCloseable {
             if (!List.of("", "resources/office").contains(request.getResource())) {
                 return ListUserResourcesResponse.getDefaultInstance();
             }
-            String hash = Hashing.sha256()
-                    .hashString(icon.get(), StandardCharsets.UTF_8)
-                    .toString();
-            boolean isHashed = request.getHashIcons() && !icon.get().isEmpty();
+            String hash =
+                    Hashing.sha256().hashString(icon, StandardCharsets.UTF_8).toString();
+            boolean isHashed = request.getHashIcons() && !icon.isEmpty();
             return ListUserResourcesResponse.newBuilder()
                     .addResources(UserResource.newBuilder()
                             .setResource("resources/office")
-                            .setIcon(isHashed ? "" : icon.get())
+                            .setIcon(isHashed ? "" : icon)
                             .setIconSha256(isHashed ? hash : "")
                             .setKind(kind.get()))
                     .build();

@@ -80,8 +80,8 @@ class IdlePageTest {
 
     /** Returns the path that the tile has for it. */
     private String publishIcon(String bytes) throws Exception {
-        portal.site.icon.set(
-                PngDataUrl.PREFIX + Base64.getEncoder().encodeToString(bytes.getBytes(StandardCharsets.UTF_8)));
+        portal.site.icon =
+                PngDataUrl.PREFIX + Base64.getEncoder().encodeToString(bytes.getBytes(StandardCharsets.UTF_8));
         return "/" + call("tiles", "").getJsonArray("tiles").getJsonObject(0).getString("icon");
     }
 
