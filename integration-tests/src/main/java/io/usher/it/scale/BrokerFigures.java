@@ -23,7 +23,7 @@ public final class BrokerFigures {
 
     private BrokerFigures() {}
 
-    /** @param segments the bytes in each file of the log, by its first index */
+    /** The bytes in each file of a log, by its first index. */
     public record LogSize(Map<String, Integer> segments) {
 
         /** Returns the bytes that were written since; files that were purged meanwhile do not count. */
