@@ -47,7 +47,7 @@ export async function newPage(browser, options = {}) {
   context.setDefaultTimeout(PATIENCE);
   const page = await context.newPage();
   page.faults = [];
-  page.on("pageerror", (error) => page.faults.push(error.stack ?? error.message));
+  page.on("pageerror", (error) => page.faults.push(error.stack || `${error.name}: ${error.message}`));
   page.on("console", (message) => {
     if (message.text().includes("Content Security Policy")) {
       page.faults.push(message.text());
