@@ -256,8 +256,11 @@ async function identityProvider(browser) {
     await awaitReturn(page);
     const tiles = await page.context().newPage();
     await tiles.goto(portal);
+    // The other tab learns of the sign-out before the provider does.
+    const atProvider = tiles.waitForResponse((response) => !response.url().startsWith(portal));
     await tiles.getByRole("button", { name: "Sign out" }).click();
     await page.getByText("You are signed out.").waitFor();
+    await atProvider;
   });
 }
 
