@@ -79,7 +79,7 @@ class RetryTest {
         first.stream("CreatePool", Message.class, (request, observer) -> {});
         second.answer("CreatePool", CREATED);
 
-        Run run = Run.against(List.of(first, second), "pool", "create", "office", "--timeout", "2s");
+        Run run = Run.against(List.of(first, second), "pool", "create", "office", "--timeout", "4s");
 
         assertThat(run.code()).isEqualTo(ExitCode.DONE);
         assertThat(second.onlyRequest(CreatePoolRequest.class).getRequestId())
@@ -116,23 +116,10 @@ class RetryTest {
     }
 
     @Test
-    void tellsTheRequestIdToRepeatWithWhenTheReplyWasLost() {
-        first.refuse("CreatePool", Code.UNAVAILABLE, "OUTCOME_UNKNOWN", "no outcome in time");
-
-        Run run = Run.against(first, "pool", "create", "office", "--timeout", "1s");
-
-        String requestId = ((CreatePoolRequest) first.asked().get(0).request()).getRequestId();
-        assertThat(run.code()).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
-        assertThat(run.err())
-                .startsWith("error: the outcome is unknown: create pools/office; ")
-                .contains("--request-id " + requestId);
-    }
-
-    @Test
     void doesNotKnowTheOutcomeWhenAServerFallsSilentAfterTheRequestLeft() {
         first.stream("CreatePool", Message.class, (request, observer) -> {});
 
-        Run run = Run.against(first, "pool", "create", "office", "--timeout", "1s");
+        Run run = Run.against(first, "pool", "create", "office", "--timeout", "3s");
 
         assertThat(run.code()).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
     }
@@ -141,7 +128,7 @@ class RetryTest {
     void knowsThatNothingWasDoneWhenNoPrimaryEverTookTheRequest() {
         first.refuse("CreatePool", Code.UNAVAILABLE, "NO_PRIMARY", "no primary");
 
-        Run run = Run.against(first, "pool", "create", "office", "--timeout", "1500ms");
+        Run run = Run.against(first, "pool", "create", "office", "--timeout", "2s");
 
         assertThat(run.code()).isEqualTo(ExitCode.UNAVAILABLE);
         assertThat(run.err()).startsWith("error: cannot create pools/office; no primary [NO_PRIMARY]; ");
@@ -151,7 +138,7 @@ class RetryTest {
     void knowsThatNothingWasDoneWhenTheOnlyBrokerIsDisabled() {
         first.refuse("CreatePool", Code.UNAVAILABLE, "BROKER_NOT_SERVING", "broker b1 is disabled");
 
-        Run run = Run.against(first, "pool", "create", "office", "--timeout", "1500ms");
+        Run run = Run.against(first, "pool", "create", "office", "--timeout", "2s");
 
         assertThat(run.code()).isEqualTo(ExitCode.UNAVAILABLE);
         assertThat(run.err())
@@ -160,13 +147,17 @@ class RetryTest {
     }
 
     @Test
-    void stillDoesNotKnowTheOutcomeWhenALaterBrokerDidNotTakeTheRepetition() {
+    void tellsTheRequestIdToRepeatWithWhenTheReplyWasLostAndALaterBrokerDidNotTakeTheRepetition() {
         first.refuse("CreatePool", Code.UNAVAILABLE, "OUTCOME_UNKNOWN", "no outcome in time");
         second.refuse("CreatePool", Code.RESOURCE_EXHAUSTED, "OVERLOADED", "too much work is under way");
 
         Run run = Run.against(List.of(first, second), "pool", "create", "office");
 
+        String requestId = first.onlyRequest(CreatePoolRequest.class).getRequestId();
         assertThat(run.code()).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
+        assertThat(run.err())
+                .startsWith("error: the outcome is unknown: create pools/office; ")
+                .contains("--request-id " + requestId);
     }
 
     @Test

@@ -29,13 +29,15 @@ public record Run(int exit, String out, String err) {
     static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 
     /**
-     * Makes a call, for tests in which calls have little time: the first of a process loads so many classes that it
-     * takes seconds on a busy machine.
+     * Makes a read and a change, for tests in which calls have little time: the first of each kind in a process loads
+     * so many classes that it takes seconds on a busy machine.
      */
     static void warmUp() {
         try (FakeBroker broker = new FakeBroker()) {
             broker.refuse("ListPools", Code.NOT_FOUND, "POOL_NOT_FOUND", "there is none");
             assertThat(against(broker, "pool", "list").code()).isEqualTo(ExitCode.NOT_FOUND);
+            broker.refuse("CreatePool", Code.ALREADY_EXISTS, "POOL_EXISTS", "pool office exists");
+            assertThat(against(broker, "pool", "create", "office").code()).isEqualTo(ExitCode.CONFLICT);
         }
     }
 
