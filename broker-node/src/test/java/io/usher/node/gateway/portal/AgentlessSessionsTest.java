@@ -91,7 +91,7 @@ class AgentlessSessionsTest {
         }
         await().atMost(MemorySite.LIMIT)
                 .untilAsserted(() -> assertThat(sessions())
-                        .filteredOn(session -> !session.getHostKey().isEmpty())
+                        .filteredOn(Session::getState, Session.State.STATE_ACTIVE)
                         .hasSize(3));
 
         atHost.forEach(NetSocket::close);
