@@ -48,15 +48,18 @@ class TemplateStories {
         site.afterStory(() -> site.usher("resource delete on-demand --yes"));
         // A busy lab must not count as an overloaded clone, for which the pool would create another.
         site.usher("pool update lab --max-machines 2 --counters sessions --yes");
-        until("the trial clone has listed its applications", this::listsMousepad);
+        // Brokers repeat a failed read after ten seconds, which a clone without a stop delay need not last.
+        until(
+                "every broker has stored the trial clone's applications",
+                () -> site.brokers().stream().allMatch(TemplateStories::hasStoredApplications));
         site.usher("pool update lab --stop-delay 0s --yes");
         until(
                 "the trial has passed, and its clone is gone",
                 () -> status().hasCurrent() && status().getMachineCount() == 0);
         assertThat(nest.files()).isEqualTo(foreign);
-        assertThat(listsMousepad())
+        assertThat(site.usher("pool applications lab"))
                 .as("the applications are known without a clone")
-                .isTrue();
+                .contains("Mousepad");
         site.usher("pool update lab --stop-delay 15m");
 
         RunningScript browser = clickAndKillThePrimary(nest, user, foreign);
@@ -80,8 +83,9 @@ class TemplateStories {
         nest.server().type("ls " + MACHINES + "{lab-{001,002-0badc0de}/precious," + TEMPLATE + "/etc/usher/sealed}");
     }
 
-    private boolean listsMousepad() {
-        return site.attempt("pool applications lab").output().contains("Mousepad");
+    private static boolean hasStoredApplications(LabServer broker) {
+        return !broker.type("grep -ls Mousepad /var/lib/usher/template-applications/* || true")
+                .isBlank();
     }
 
     /** The console sets the new version, and the page's last command then finds it set. */
