@@ -97,15 +97,7 @@ final class FactorChecks {
             applicant.requireMayEnroll();
         }
         if (purpose == CreateChallengeRequest.Purpose.PURPOSE_ENROLL_TOTP) {
-            byte[] secret = Totp.newSecret();
-            response.setTotpSecret(Totp.text(secret))
-                    .setTotpUri(Totp.uri(
-                            secret,
-                            applicant.portalName(),
-                            applicant.own().user().value()));
-            return keys.forSealing()
-                    .thenApply(key -> key.orElseThrow(() -> ApiException.of(ErrorReason.ERROR_REASON_NOT_READY)))
-                    .thenApply(key -> Applicant.challengeOf(key.seal(secret)));
+            return offerTotp(applicant, response);
         }
         return CompletableFuture.supplyAsync(
                 () -> {
@@ -118,5 +110,22 @@ final class FactorChecks {
                     return challenge;
                 },
                 worker);
+    }
+
+    /** A sign-in keeps its secret: the user may have given it to an app before the page was reloaded. */
+    private CompletionStage<String> offerTotp(Applicant applicant, CreateChallengeResponse.Builder response) {
+        Optional<Credential> offered = applicant.offeredTotp();
+        return offered.map(totp -> keys.find(totp.keyId()))
+                .orElseGet(keys::forSealing)
+                .thenApply(key -> key.orElseThrow(() -> ApiException.of(ErrorReason.ERROR_REASON_NOT_READY)))
+                .thenApply(key -> {
+                    byte[] secret = offered.map(key::open).orElseGet(Totp::newSecret);
+                    response.setTotpSecret(Totp.text(secret))
+                            .setTotpUri(Totp.uri(
+                                    secret,
+                                    applicant.portalName(),
+                                    applicant.own().user().value()));
+                    return Applicant.challengeOf(offered.orElseGet(() -> key.seal(secret)));
+                });
     }
 }
