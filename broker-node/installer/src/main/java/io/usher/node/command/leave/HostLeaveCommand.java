@@ -5,6 +5,7 @@ import io.usher.node.command.setup.MachineFolders.Service;
 import io.usher.node.command.setup.PrintQueue;
 import io.usher.node.command.setup.SesmanFiles;
 import io.usher.node.command.setup.SetupStep;
+import io.usher.node.command.setup.XrdpCodecFile;
 import io.usher.node.command.setup.XrdpFiles;
 import io.usher.node.command.setup.XrdpPamFile;
 import java.io.PrintWriter;
@@ -34,6 +35,7 @@ public final class HostLeaveCommand extends LeaveCommand {
         steps.addAll(new XrdpFiles(folders(), programs()).restoreProxies());
         steps.addAll(new XrdpFiles(folders(), programs()).restoreKeys());
         steps.addAll(new XrdpFiles(folders(), programs()).removeHelperChannel());
+        steps.addAll(new XrdpCodecFile(folders()).restore());
         steps.addAll(new PrintQueue(folders(), programs()).remove());
         steps.add(new XrdpFiles(folders(), programs()).moveBack());
         steps.add(XrdpPamFile.of(folders()).removeRule());

@@ -87,6 +87,7 @@ public final class HostJoinCommand extends JoinCommand {
         steps.add(xrdp.moveAway());
         steps.addAll(xrdp.disableProxies());
         steps.addAll(xrdp.allowHelperChannel());
+        steps.addAll(new XrdpCodecFile(folders).tune());
         steps.add(XrdpPamFile.of(folders).addRule());
         steps.add(new PrintQueue(folders, programs).add());
         return steps;

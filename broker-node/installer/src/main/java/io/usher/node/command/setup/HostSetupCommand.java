@@ -42,6 +42,7 @@ public final class HostSetupCommand extends SetupCommand {
                             xrdp.removeHelperChannel(),
                             xrdp.restoreProxies(),
                             xrdp.restoreKeys(),
+                            new XrdpCodecFile(folders()).restore(),
                             sesman.uninstall())
                     .flatMap(List::stream)
                     .toList());
@@ -61,6 +62,7 @@ public final class HostSetupCommand extends SetupCommand {
         steps.addAll(isForPackage ? sesman.reinstall() : sesman.install());
         steps.addAll(xrdp.disableProxies());
         steps.addAll(xrdp.allowHelperChannel());
+        steps.addAll(new XrdpCodecFile(folders()).tune());
         steps.add(XrdpPamFile.of(folders()).addRule());
         steps.addAll(EnabledXrdp.ifNeeded(folders(), programs()));
         if (!isForPackage) {
