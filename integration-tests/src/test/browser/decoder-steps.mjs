@@ -30,26 +30,36 @@ function readCanvas() {
 function recordDecoders() {
   const { prototype } = CanvasRenderingContext2D;
   const put = globalThis.nativePut ??= prototype.putImageData;
+  const draw = globalThis.nativeDraw ??= prototype.drawImage;
   globalThis.decoders = new Set();
   prototype.putImageData = function (image, ...place) {
     globalThis.decoders.add(image.width === 1024 && image.height === 64 ? "fast" : "IronRDP");
     put.call(this, image, ...place);
   };
+  prototype.drawImage = function (image, ...place) {
+    if (image.constructor.name === "VideoFrame") {
+      globalThis.decoders.add("H.264");
+    }
+    draw.call(this, image, ...place);
+  };
 }
 
+const worstChannel = (red, green, blue) => Math.max(Math.abs(red), Math.abs(green), Math.abs(blue));
+// In H.264, four pixels share their color.
+const brightness = (red, green, blue) => Math.abs(0.21 * red + 0.72 * green + 0.07 * blue);
+
 // Waits until the tab shows the host's screen, and that has a pixel of the color, if one is given.
-export async function awaitSamePixels(page, shell, rgb = []) {
+export async function awaitSamePixels(page, shell, rgb = [], errorOf = worstChannel) {
   for (const deadline = Date.now() + TIMEOUT; ; await pause(200)) {
     const host = (await hostScreen(shell)).data;
     const tab = Buffer.from((await page.evaluate(readCanvas)).split(",")[1], "base64");
     let [worst, mean] = [0, 0];
     for (let at = 0; at < host.length; at += 4) {
-      const error = Math.max(
-        Math.abs(host[at] - tab[at + 2]), Math.abs(host[at + 1] - tab[at + 1]), Math.abs(host[at + 2] - tab[at]));
+      const error = errorOf(host[at + 2] - tab[at], host[at + 1] - tab[at + 1], host[at] - tab[at + 2]);
       worst = Math.max(worst, error);
       mean += 4 * error / host.length;
     }
-    const result = `the tab differs from the host by ${mean.toFixed(2)} on average, and by ${worst} at most`;
+    const result = `the tab differs from the host by ${mean.toFixed(2)} on average, and by ${worst.toFixed()} at most`;
     if (host.includes(Buffer.from(rgb).reverse()) && worst < TOLERANCE && mean < MEAN_TOLERANCE) {
       console.log(result);
       return;
@@ -60,11 +70,12 @@ export async function awaitSamePixels(page, shell, rgb = []) {
 
 // Opens a terminal with text in many colors.
 export async function checkDecoder(page, shell, expected) {
-  await awaitSamePixels(page, shell);
+  const errorOf = expected === "H.264" ? brightness : worstChannel;
+  await awaitSamePixels(page, shell, [], errorOf);
   await page.evaluate(recordDecoders);
   const background = Buffer.of(201, 77, 13 + 40 * backgrounds++);
   await shell(`xterm -hold -geometry 70x31+333+77 -bg '#${background.toString("hex")}' \
     -e sh -c '${COLORED_TEXT}' >/dev/null 2>&1 &`);
-  await awaitSamePixels(page, shell, background);
+  await awaitSamePixels(page, shell, background, errorOf);
   assert.deepEqual(await page.evaluate(() => [...globalThis.decoders]), [expected]);
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { newPage, withBrowser } from "./browser.mjs";
-import { awaitTerminal, keepEvidence, open, run, signIn, usher } from "./installed-site.mjs";
+import { awaitTerminal, chooseLayout, keepEvidence, open, run, signIn, usher } from "./installed-site.mjs";
 
 const [authority, addressOfName] = process.argv.slice(2);
 const pages = [];
@@ -52,8 +52,8 @@ const steps = {
     await rememberConnection(page);
   },
   // One step, so that no tab waits for another before it types.
-  async resizeAndType(page, text) {
-    await page.setViewportSize({ width: 1000, height: 600 });
+  async changeLayoutAndType(page, text) {
+    await chooseLayout(page, "en-US");
     await steps.awaitReconnect(page);
     await steps.typeAndSave(page, text);
   },

@@ -83,6 +83,9 @@ export async function awaitScreen(page) {
   await page.locator("#curtain").waitFor({ state: "hidden" });
 }
 
+// Makes the page connect again.
+export const chooseLayout = (page, tag) => page.locator("#keyboard").selectOption(tag, { force: true });
+
 export const awaitTerminal = (page) => page.waitForFunction(showsMaximizedTerminal, null, { polling: 250 });
 
 // Runs in the page: whether a white terminal fills the session, down to its right edge.

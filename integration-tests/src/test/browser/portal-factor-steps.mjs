@@ -49,6 +49,9 @@ async function enrollApp(page) {
   const uri = execFileSync("zbarimg", ["--quiet", "--raw", "--nodbus", join(site.pictures, "portal-factor-app.png")]);
   const secret = new URL(uri.toString()).searchParams.get("secret") ?? "";
   assert.equal((await page.locator("#secret").innerText()).replaceAll(" ", ""), secret);
+  assert.equal(await page.locator("#open-app").getAttribute("href"), uri.toString().trim());
+  await page.reload();
+  await page.getByRole("button", { name: "Use an authenticator app" }).click();
   const used = code(secret);
   await enter(page, used);
   await seesTiles(page);

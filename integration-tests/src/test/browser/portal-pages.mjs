@@ -97,15 +97,23 @@ async function seats(page) {
     await page.getByRole("button", { name: /Download an .rdp file for .Office desktop/ }).click();
     assert.match(readFileSync(await (await download).path(), "utf8"), /username:s:carol\r\nloadbalanceinfo:s:\S{40}/);
   });
-  await step("she sees her place in the queue, and gives it up by leaving", async () => {
+  await step("she sees her place in the queue, and keeps it over a reload and a look at her workspace", async () => {
     spawn(site.usher, ["assign", "--user=dave", "--wait=3m", "lab", `--server=${site.brokers}`], { stdio: "ignore" });
     await until("dave waits", async () => (await waiting()).length === 1);
     await page.getByRole("link", { name: "Laboratory" }).click();
     await page.getByText(/You are number .2. in the queue/).waitFor();
     await inThreeWidths(page, "portal-queue");
+    const entries = (await waiting()).map(({ name }) => name);
+    await page.reload();
+    await page.getByText(/You are number .2. in the queue/).waitFor();
     await page.locator("#curtain").getByRole("link", { name: "Back to your workspace" }).click();
-    // Sooner than the site gives up a place that nobody watches.
-    await until("dave waits alone", async () => (await waiting()).length === 1, 25_000);
+    await page.getByText("You are in the queue").waitFor();
+    assert.deepEqual((await waiting()).map(({ name }) => name), entries);
+  });
+  await step("the browser's Back asks for no seat", async () => {
+    await page.goBack();
+    await page.getByText("This page has no session.").waitFor();
+    await page.goForward();
   });
   await step("she moves up and gets a seat, on a simulated host that is not for browsers", async () => {
     await page.getByRole("link", { name: "Laboratory" }).click();

@@ -14,7 +14,7 @@ const [ROUNDS, KEYS, WATCHED_SECONDS] = [3, 8, 3];
 const CASES = [
   { name: "loopback", size: [1280, 720], withText: true, megabytes: 40 },
   { name: "20 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 20, roundTrip: 40 }, withText: true, megabytes: 15 },
-  { name: "5 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 5, roundTrip: 40 } },
+  { name: "5 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 5, roundTrip: 40 }, withText: true },
   { name: "loopback, full HD", size: [1920, 1080] }];
 const TOOLBAR = 40;
 // Rows of the desktop, as left, top and width.
@@ -90,6 +90,8 @@ async function watchMotion(page, gatewayPid, look, kind) {
   return {
     [`moving ${kind}, frames a second`]: frames / WATCHED_SECONDS,
     [`moving ${kind}, Mbit/s`]: 8 * bytes / milliseconds / 1_000,
+    [`moving ${kind}, kB a frame`]: bytes / frames / 1_000,
+    [`moving ${kind}, browser in ms a frame`]: 1_000 * cpuSeconds / frames,
     [`moving ${kind}, browser in % of a core`]: 100_000 * cpuSeconds / milliseconds,
     [`moving ${kind}, gateway in % of a core`]: 100_000 * gatewaySeconds / milliseconds
   };
@@ -127,7 +129,8 @@ async function measure(page, port, gatewayPid, { size, withText, megabytes }) {
   const figures = { "click to picture, ms": await openDesktop(page, port) };
   // In earlier releases, only the pointer gives the desktop the focus.
   await page.send("Input.dispatchMouseEvent", { type: "mouseMoved", x: 900, y: 200 });
-  await pause(500);
+  // H.264 takes this long to make the first picture sharp.
+  await pause(2_500);
   assert.deepEqual(await page.evaluate(() => [innerWidth, innerHeight]), [size[0], size[1] + TOOLBAR]);
   const [left, top] = await page.evaluate(() => globalThis.corner);
   const look = ([x, y, width]) => monitor.row(left + x, top + TOOLBAR + y, width);
@@ -151,7 +154,7 @@ function spread(values, digits) {
 function report(line, results) {
   for (const figure of Object.keys(results[0][0])) {
     const [own, other] = results.map((rounds) => rounds.map((round) => round[figure]));
-    const digits = figure.includes("MB/s") ? 2 : figure.includes("Mbit/s") ? 1 : 0;
+    const digits = figure.includes("MB/s") ? 2 : /Mbit|a frame/.test(figure) ? 1 : 0;
     const beside = other &&
       `; beside ${spread(other, digits)}; ratio ${spread(own.map((one, at) => one / other[at]), 2)}`;
     console.log(`${line}, ${figure}: ${spread(own, digits)}${beside ?? ""}`);

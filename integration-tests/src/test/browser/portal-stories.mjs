@@ -134,6 +134,7 @@ async function blockTransfers(browser) {
     await compose(page, "日本");
     await closeNotice(page, "can’t be typed here");
     await expectNoUploads(page, "doesn’t allow uploads");
+    assert.equal(await page.locator("#upload:visible, #paste:visible").count(), 0);
   });
   await step("she hears a tone, although transfers are blocked", () => hearATone(page));
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { setTimeout as pause } from "node:timers/promises";
-import { awaitTerminal, inSession, onHost, open, signIn, usher, withPage } from "./installed-site.mjs";
+import { awaitTerminal, chooseLayout, inSession, onHost, open, signIn, usher, withPage } from "./installed-site.mjs";
 
 const [portal, user, password, freezer] = process.argv.slice(2);
 
@@ -43,11 +43,10 @@ await withPage(async (page) => {
   await onHost(`ip rule add ${TO_BROKERS}`);
   await Promise.all([typeFor(page, 30), notice.waitFor()]);
   await page.screenshot({ path: "target/pictures/tab-host-cut-off.png" });
-  // Another size needs a new connection, which the host would refuse.
-  const size = page.viewportSize();
-  await page.setViewportSize({ width: 900, height: 600 });
+  // Another layout needs a new connection, which the host would refuse.
+  await chooseLayout(page, "en-US");
   await typeFor(page, 30);
-  await page.setViewportSize(size);
+  await chooseLayout(page, "en-GB");
   await awaitTyped();
   await onHost(`ip rule delete ${TO_BROKERS}`);
   await notice.waitFor({ state: "hidden" });

@@ -16,7 +16,8 @@ await withPage(async (page) => {
 
   await inSession(user, `wmctrl -i -r ${editor} -b remove,maximized_vert,maximized_horz`);
   picture = await awaitMatch(page, user, picture);
-  await inSession(user, "xterm -T Cover -bg navy -fg white -hold -e cat /etc/passwd >/dev/null 2>&1 &");
+  // H.264 would tint white letters on a stronger colour.
+  await inSession(user, "xterm -T Cover -bg '#202040' -fg white -hold -e cat /etc/passwd >/dev/null 2>&1 &");
   await awaitWindow(user, "Cover");
   picture = await awaitMatch(page, user, picture);
   await inSession(user, `wmctrl -i -r ${editor} -b add,maximized_vert,maximized_horz; wmctrl -i -a ${editor}`);

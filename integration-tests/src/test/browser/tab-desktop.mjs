@@ -6,7 +6,7 @@ import { withFirefox } from "./firefox.mjs";
 import { inSession, open, signIn, withPage } from "./installed-site.mjs";
 import { awaitMatch, awaitWindow, watchCrashes } from "./tab-picture.mjs";
 
-const [portal, user, password] = process.argv.slice(2);
+const [portal, user, password, decoder = "fast"] = process.argv.slice(2);
 const shell = (line) => inSession(user, line);
 const viewport = { width: 1100, height: 700 };
 
@@ -30,7 +30,7 @@ await withPage(async (page) => {
   await inSession(user, "top -b -n 5 -d 0.2 >lines");
   await inSession(user, "wmctrl -a Covered");
   await awaitMatch(page, user, picture);
-  await checkDecoder(page, shell, "fast");
+  await checkDecoder(page, shell, decoder);
   await page.screenshot({ path: "target/pictures/tab-desktop.png" });
   assert.deepEqual([...crashes, ...page.faults], []);
 }, { viewport });
@@ -40,6 +40,7 @@ await withFirefox(async (browser) => {
   page.setDefaultTimeout(120_000);
   await signIn(page, portal, user, password);
   await open(page, "Desktop");
+  // Its H.264 has wrong colours, which the page notices.
   await checkDecoder(page, shell, "fast");
   assert.deepEqual(page.faults, []);
 }, new URL(portal).hostname);

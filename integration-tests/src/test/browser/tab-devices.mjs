@@ -85,19 +85,19 @@ async function touchScreen(page) {
   await inSession(user, "stdbuf -oL xev -event button -name Touched >>events 2>&1 &");
   await inSession(user, `wmctrl -i -r ${await awaitWindow(user, "Touched")} -b add,fullscreen`);
   await until("xdotool getwindowfocus getwindowgeometry | grep -q 1024x704");
-  // The toolbar is 40 pixels high.
-  await page.touchscreen.tap(100, 140);
+  // The toolbar is 45 pixels high.
+  await page.touchscreen.tap(100, 145);
   assert.equal(await buttons(1), "+1@100,100 -1@100,100");
-  await touch(page, [[200, 240, 300, 100]]);
+  await touch(page, [[200, 245, 300, 100]]);
   assert.equal(await buttons(1), "+1@200,200 -1@500,300");
-  await touch(page, [[300, 340]], async () => assert.equal(await buttons(3), "+3@300,300 -3@300,300"));
-  await touch(page, [[400, 440], [500, 440]]);
+  await touch(page, [[300, 345]], async () => assert.equal(await buttons(3), "+3@300,300 -3@300,300"));
+  await touch(page, [[400, 445], [500, 445]]);
   assert.equal(await buttons(3), "+3@450,400 -3@450,400");
-  await touch(page, [[400, 640, 0, -240], [500, 640, 0, -240]]);
-  await page.touchscreen.tap(600, 140);
+  await touch(page, [[400, 645, 0, -240], [500, 645, 0, -240]]);
+  await page.touchscreen.tap(600, 145);
   assert.match(await buttons(1), /^(\+5@450,600 -5@450,600 ){5,8}\+1@600,100/);
-  await touch(page, [[280, 240, -240, 0], [520, 240, 240, 0]]);
-  await page.touchscreen.tap(700, 540);
+  await touch(page, [[280, 245, -240, 0], [520, 245, 240, 0]]);
+  await page.touchscreen.tap(700, 545);
   assert.equal(await buttons(1), "+1@500,300 -1@500,300", "at three times the size");
   await inSession(user, `pkill -u ${user} -x xev`);
   await page.screenshot({ path: "target/pictures/tab-tablet.png" });
@@ -106,6 +106,17 @@ async function touchScreen(page) {
     document.querySelector("iron-remote-desktop").shadowRoot.querySelector("canvas").width === 640);
   await awaitScreen(page);
   await page.screenshot({ path: "target/pictures/tab-phone.png" });
+  const settings = page.getByRole("button", { name: "Keys and settings" });
+  assert.equal((await settings.boundingBox()).height, 44);
+  assert.equal(await typed(page, async () => {
+    await settings.tap();
+    await page.getByRole("button", { name: "←" }).tap();
+    await page.screenshot({ path: "target/pictures/tab-phone-keys.png" });
+    // The terminal takes the key after Ctrl+V literally.
+    await page.getByRole("button", { name: "Ctrl+V" }).tap();
+    await settings.tap();
+    await page.getByRole("button", { name: "Ctrl+Z" }).tap();
+  }), "\x1b[D\x1a");
 }
 
 await withPage(async (page) => {
@@ -122,4 +133,4 @@ await withPage(async (page) => {
     await story(page);
   }
   assert.deepEqual(page.faults, []);
-}, { hasTouch: true, viewport: { width: 1024, height: 744 } });
+}, { hasTouch: true, viewport: { width: 1024, height: 749 } });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
-import { inSession, open, signIn, withPage } from "./installed-site.mjs";
+import { inSession, onHost, open, signIn, withPage } from "./installed-site.mjs";
 
 const [portal, user, password] = process.argv.slice(2);
 const MEGABYTE = 1 << 20;
@@ -56,12 +56,25 @@ async function beginUpload(page, holdAt) {
   await awaitHold(page);
 }
 
-async function cancelUpload(page) {
-  await beginUpload(page, 2);
+async function cancelSecondOfThree(page) {
+  await steer(page, { holdAt: 1 });
+  await page.locator("#picker").setInputFiles([["one", 1], ["two", 4 * MEGABYTE], ["three", 1]].map(([name, size]) =>
+    ({ name, mimeType: "text/plain", buffer: content.subarray(0, size) })));
+  await awaitHold(page);
   await until("ls -A Uploads | grep -q incomplete");
   await button(page, "Cancel").click();
   await steer(page, {});
-  await until('test -z "$(ls -A Uploads)"');
+  await page.getByText(/Not uploaded: .two, three/).waitFor();
+  await until('test "$(ls -A Uploads)" = one');
+  await inSession(user, "rm Uploads/one");
+}
+
+async function loseTheSession(page) {
+  await beginUpload(page, 2);
+  await onHost('pkill -u "$1" -x Xorg', user);
+  await page.locator("#curtain").waitFor();
+  await steer(page, {});
+  await page.getByText("did not arrive, because this tab has left its session").waitFor();
 }
 
 async function uploadThroughEverything(page) {
@@ -104,10 +117,11 @@ await withPage(async (page) => {
   await signIn(page, portal, user, password);
   await open(page, "terminal");
   await button(page, "Download a file").waitFor();
-  await cancelUpload(page);
+  await cancelSecondOfThree(page);
   await uploadThroughEverything(page);
   await downloadThroughACut(page);
   await page.locator("#picker").setInputFiles({ name: ".gitignore", mimeType: "text/plain", buffer: Buffer.of() });
   await page.getByText(/The leading dot was removed.*: .gitignore/).waitFor();
+  await loseTheSession(page);
   assert.deepEqual(page.faults, []);
 }, { viewport: { width: 1100, height: 700 } });

@@ -1,7 +1,7 @@
 // The help desk sees a desktop of an unusual size, survives a crash of its viewer and a resize, and types: TabStories.
 import assert from "node:assert/strict";
 import { newPage } from "./browser.mjs";
-import { inSession, onHost, open, signIn, usher, withPage } from "./installed-site.mjs";
+import { inSession, open, signIn, usher, withPage } from "./installed-site.mjs";
 import { awaitMatch, awaitWindow, crashAndAwaitRestart, watchCrashes } from "./tab-picture.mjs";
 
 const [portal, user, password] = process.argv.slice(2);
@@ -15,9 +15,7 @@ const KEYS = {
   Escape: "Escape"
 };
 
-const [, version] = (await onHost("xrdp --version")).match(/^xrdp 0\.(\S+)/);
-const hasWholeTiles = version.localeCompare("10.7", "en", { numeric: true }) >= 0;
-const [FIRST_SIZE, SECOND_SIZE] = hasWholeTiles ? ["960x576", "1024x512"] : ["1004x601", "1060x560"];
+const [FIRST_SIZE, SECOND_SIZE] = ["1004x600", "1060x560"];
 
 // Clicks into a window, at a distance from its lower right corner. The helper's picture is scaled.
 async function click(page, title, [left, up]) {

@@ -1,9 +1,9 @@
 /*
- * Decodes RemoteFX tiles of 64 by 64 pixels for the portal's ironrdp/remotefx.js. This is AssemblyScript. It imports
- * nothing and allocates nothing: the caller fills INPUT and QUANTIZATION, and reads STRIP.
+ * Decodes RemoteFX tiles of 64 by 64 pixels for the portal's pipeline/remotefx.js. This is AssemblyScript. It imports
+ * nothing and allocates nothing: the caller fills INPUT, QUANTIZATION and EARLIER, and reads PLANES and STRIP.
  */
 import { COEFFICIENTS, decodeEntropy } from "./entropy";
-import { restoreSamples } from "./wavelet";
+import { dequantize, restoreSamples } from "./wavelet";
 
 export { INPUT } from "./entropy";
 export { QUANTIZATION } from "./wavelet";
@@ -11,17 +11,25 @@ export { QUANTIZATION } from "./wavelet";
 const SIDE = 64;
 const PLANE_BYTES = 2 * COEFFICIENTS;
 /** Y, Cb and Cr of one tile. */
-const PLANES = memory.data(3 * PLANE_BYTES, 16);
+export const PLANES = memory.data(3 * PLANE_BYTES, 16);
+/** The coefficients that a difference tile adds to. */
+export const EARLIER = memory.data(3 * PLANE_BYTES, 16);
 
 export const STRIP_WIDTH = 16 * SIDE;
 /** RGBA pixels of tiles side by side, which take less time to draw together. */
 export const STRIP = memory.data(4 * STRIP_WIDTH * SIDE, 16);
 
-/** Decodes INPUT as component 0 (Y), 1 (Cb) or 2 (Cr). */
-export function decodeComponent(component: i32, length: u16, isRlgr3: bool): void {
+/** Decodes INPUT into the coefficients of component 0 (Y), 1 (Cb) or 2 (Cr). */
+export function decodeComponent(component: i32, length: u16, isRlgr3: bool, isExtrapolated: bool): void {
   const plane = PLANES + component * PLANE_BYTES;
   decodeEntropy(length, isRlgr3, plane);
-  restoreSamples(plane);
+  dequantize(plane, isExtrapolated);
+}
+
+export function addEarlier(): void {
+  for (let at = 0; at < 3 * PLANE_BYTES; at += 16) {
+    v128.store(PLANES + at, i16x8.add(v128.load(PLANES + at), v128.load(EARLIER + at)));
+  }
 }
 
 /** The factor is between -1 and 1. */
@@ -33,8 +41,16 @@ function channel(luma: v128, one: v128, other: v128): v128 {
   return i16x8.shr_s(i16x8.add_sat_s(luma, i16x8.add_sat_s(one, other)), 5);
 }
 
-/** Converts the three components (MS-RDPRFX 3.1.8.2.5), and writes the tile to STRIP from the column "left" on. */
-export function writeTile(left: i32): void {
+/** Turns the coefficients into pixels, and writes them to STRIP from the column "left" on. */
+export function writeTile(left: i32, isExtrapolated: bool): void {
+  for (let component = 0; component < 3; component++) {
+    restoreSamples(PLANES + component * PLANE_BYTES, SIDE, isExtrapolated);
+  }
+  convertColours(left);
+}
+
+/** MS-RDPRFX 3.1.8.2.5. */
+function convertColours(left: i32): void {
   // Luma is centered on 0. The half rounds the result.
   const offset = i16x8.splat(i16(128.5 * 32));
   for (let row = 0; row < SIDE; row++) {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { describeFile, download, upload } from "./file-streams.js";
-import { fourBytes, join } from "./ironrdp/bytes.js";
+import { fourBytes, join } from "./bytes.js";
 import { random } from "./rdp-fixtures.js";
 import { SessionHelper } from "./session-helper.js";
 import { TimeLeft } from "./time-left.js";

@@ -98,6 +98,11 @@ test("without the Mac keys, Cmd is the Windows key and Option is Alt", () => {
   assert.equal(actionsFor({ platform: "apple", layout: "en-US" }, script), "MetaLeft+KeyE AltLeft+KeyF");
 });
 
+test("a key without a code is typed as text, or found by its name", () => {
+  const script = "~Unidentified:z ~Unidentified:Enter ~Unidentified:ü +ControlLeft::C ~Unidentified:a:C -ControlLeft";
+  assert.equal(actionsFor({ platform: "other", layout: "de" }, script), "KeyY Enter BracketLeft ControlLeft+KeyA");
+});
+
 test("every Latin layout types all of ASCII, but for keys that not every Japanese keyboard has", () => {
   const ascii = Array.from({ length: 95 }, (_, at) => String.fromCharCode(32 + at));
   const missing = Object.keys(LAYOUTS).filter((layout) => layout !== "ru")

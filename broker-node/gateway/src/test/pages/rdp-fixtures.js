@@ -1,7 +1,8 @@
 // What the tests of the host's stream share: packets built from the specifications, a canvas, and random numbers.
+import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { HostStream } from "./ironrdp/host-stream.js";
-import { RemoteFxDecoder } from "./ironrdp/remotefx.js";
+import { RemoteFxDecoder } from "./pipeline/remotefx.js";
 
 let state = Number(process.env.SEED ?? Date.now() % 2 ** 31);
 console.log(`SEED=${state}`);
@@ -21,8 +22,27 @@ export function mutate(bytes) {
   return mutated;
 }
 
+export const NOISE = Array.from({ length: 4099 }, () => [random(256), random(256), random(256)]);
+export const PICTURES = {
+  noise: (x, y) => NOISE[(64 * y + x) % NOISE.length],
+  "black and white": (x, y) => Array(3).fill(255 * (NOISE[64 * y + x][0] & 1)),
+  gradient: (x, y) => [4 * x, 4 * y, 255 - x - y],
+  "one dot": (x, y) => x === 63 && y === 63 ? [255, 0, 0] : [0, 0, 255]
+};
+
+// A pixel without a color must not have been drawn.
+export function assertShows({ width, data }, colorAt, tolerance = 16) {
+  for (let at = 0; at < data.length / 4; at++) {
+    const [x, y] = [at % width, Math.floor(at / width)];
+    const [expected, found] = [colorAt(x, y)?.concat(255) ?? [0, 0, 0, 0], data.subarray(4 * at, 4 * at + 4)];
+    if (expected.some((value, channel) => Math.abs(value - found[channel]) > tolerance)) {
+      assert.fail(`expected ${expected} at ${x}, ${y}, found ${found}`);
+    }
+  }
+}
+
 export const words = (...values) => values.flatMap((value) => [value & 0xff, value >> 8 & 0xff]);
-const long = (value) => words(value, value >> 16);
+export const long = (value) => words(value, value >> 16);
 export const block = (type, body) => [...words(type), ...long(6 + body.length), ...body];
 export const SYNC = block(0xccc0, words(0xacca, 0xcacc, 0x100));
 
@@ -49,7 +69,7 @@ export const onChannel = (channel, data) => [3, 0, ...words(15 + data.length).re
 
 globalThis.ImageData = class {
   constructor(data, width) {
-    Object.assign(this, { data, width });
+    Object.assign(this, { data, width, height: data.length / 4 / width });
   }
 };
 
@@ -57,7 +77,7 @@ globalThis.ImageData = class {
 export function newCanvas(width, height) {
   const data = new Uint8Array(4 * width * height);
   const canvas = { width, height, data, getContext: () => canvas, getImageData: () => canvas };
-  canvas.putImageData = (image, x, y, ...[left, top, columns, rows]) => {
+  canvas.putImageData = (image, x, y, ...[left = 0, top = 0, columns = image.width, rows = image.height]) => {
     const bytes = 4 * Math.min(columns, width - x - left);
     for (let row = top; row < top + rows && y + row < height && bytes > 0; row++) {
       const start = 4 * (row * image.width + left);

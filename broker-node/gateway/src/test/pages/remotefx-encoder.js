@@ -1,25 +1,30 @@
-// A plain RemoteFX encoder for the tests (MS-RDPRFX 3.1.8.1).
+// A plain RemoteFX encoder for the tests (MS-RDPRFX 3.1.8.1), also with the second wavelet of MS-RDPEGFX 3.2.8.1.2.2.
 
 const grid = (side, valueAt) =>
   Array.from({ length: side }, (_, y) => Array.from({ length: side }, (_, x) => valueAt(x, y)));
 const transpose = (rows) => rows[0].map((_, x) => rows.map((row) => row[x]));
 
 // Returns the low and the high band of rows.
-function lift(rows) {
-  const highs = rows.map((row) => Array.from({ length: row.length / 2 },
+function lift(whole, isExtended) {
+  const rows = isExtended ? whole.map((row) => [...row, 2 * row[63] - row[62]]) : whole;
+  const highs = rows.map((row) => Array.from({ length: row.length >> 1 },
     (_, n) => (row[2 * n + 1] - (row[2 * n] + (row[2 * n + 2] ?? row[2 * n])) / 2) / 2));
-  return [highs.map((high, y) => high.map((value, n) => rows[y][2 * n] + ((high[n - 1] ?? value) + value) / 2)), highs];
+  const lows = highs.map((high, y) => Array.from({ length: rows[y].length - high.length },
+    (_, n) => rows[y][2 * n] + ((high[n - 1] ?? high[n]) + (high[n] ?? high[n - 1])) / 2));
+  // The extension has made the last high coefficient 0.
+  return [lows, isExtended ? highs.map((high) => high.slice(0, -1)) : highs];
 }
 
 // The factors are in the order of TS_RFX_CODEC_QUANT.
-function coefficients(samples, factors) {
+function coefficients(samples, factors, isExtrapolated, first = 7) {
   const quantize = (band, index) => band.flat().map((value) => Math.round(value / 2 ** (factors[index] - 6)));
-  if (samples.length === 8) {
+  if (first < 0) {
     return quantize(samples, 0).map((value, at, all) => value - (all[at - 1] ?? 0));
   }
-  const [[ll, hl], [lh, hh]] = lift(transpose(samples)).map(transpose).map(lift);
-  const first = { 64: 7, 32: 4, 16: 1 }[samples.length];
-  return [...quantize(hl, first + 1), ...quantize(lh, first), ...quantize(hh, first + 2), ...coefficients(ll, factors)];
+  const split = (rows) => lift(rows, isExtrapolated && rows[0].length === 64);
+  const [[ll, hl], [lh, hh]] = split(transpose(samples)).map(transpose).map(split);
+  return [...quantize(hl, first + 1), ...quantize(lh, first), ...quantize(hh, first + 2),
+    ...coefficients(ll, factors, isExtrapolated, first - 3)];
 }
 
 function encodeEntropy(values, isRlgr3) {
@@ -60,11 +65,14 @@ function encodeEntropy(values, isRlgr3) {
 const YCBCR = [[0.299, 0.587, 0.114, -128], [-0.168935, -0.331665, 0.50059, 0], [0.499813, -0.418531, -0.081282, 0]];
 
 // Returns a tile for frame(). "colorAt" gives red, green and blue on the screen; each component has its own factors.
-export function encodeTile(colorAt, column, row, { isRlgr3 = true, factors = Array(3).fill(Array(10).fill(6)) } = {}) {
+// A difference tile is relative to the picture "earlier".
+export function encodeTile(colorAt, column, row, options = {}) {
+  const { isRlgr3 = true, factors = Array(3).fill(Array(10).fill(6)), isExtrapolated = false, earlier } = options;
   const components = YCBCR.map((weights, component) => {
-    const samples = grid(64, (x, y) =>
-      colorAt(64 * column + x, 64 * row + y).reduce((sum, value, at) => sum + value * weights[at], weights[3]));
-    return encodeEntropy(coefficients(samples, factors[component]), isRlgr3);
+    const of = (picture) => coefficients(grid(64, (x, y) => picture(64 * column + x, 64 * row + y)
+      .reduce((sum, value, at) => sum + value * weights[at], weights[3])), factors[component], isExtrapolated);
+    const before = earlier && of(earlier);
+    return encodeEntropy(of(colorAt).map((value, at) => value - (before?.[at] ?? 0)), isRlgr3);
   });
-  return { column, row, components };
+  return { column, row, components, isDifference: Boolean(earlier) };
 }

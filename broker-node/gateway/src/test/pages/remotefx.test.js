@@ -1,31 +1,13 @@
 // The RemoteFX decoder. Stories compare it with the screens of real hosts.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decoder, frame, instance, mutate, newCanvas, random } from "./rdp-fixtures.js";
+import { readFrame } from "./pipeline/remotefx-message.js";
+import { NOISE, PICTURES, assertShows, decoder, frame, instance, mutate, newCanvas, random } from "./rdp-fixtures.js";
 import { encodeTile } from "./remotefx-encoder.js";
 
-const NOISE = Array.from({ length: 4099 }, () => [random(256), random(256), random(256)]);
-const PICTURES = {
-  noise: (x, y) => NOISE[(64 * y + x) % NOISE.length],
-  "black and white": (x, y) => Array(3).fill(255 * (NOISE[64 * y + x][0] & 1)),
-  gradient: (x, y) => [4 * x, 4 * y, 255 - x - y],
-  "one dot": (x, y) => x === 63 && y === 63 ? [255, 0, 0] : [0, 0, 255]
-};
-
 function draw(message, canvas = newCanvas(64, 64), origin = { x: 0, y: 0 }) {
-  decoder.draw(Uint8Array.from(message), origin, canvas);
+  decoder.draw(readFrame(Uint8Array.from(message)), origin, canvas);
   return canvas;
-}
-
-// A pixel without a color must not have been drawn.
-function assertShows({ width, data }, colorAt, tolerance = 16) {
-  for (let at = 0; at < data.length / 4; at++) {
-    const [x, y] = [at % width, Math.floor(at / width)];
-    const [expected, found] = [colorAt(x, y)?.concat(255) ?? [0, 0, 0, 0], data.subarray(4 * at, 4 * at + 4)];
-    if (expected.some((value, channel) => Math.abs(value - found[channel]) > tolerance)) {
-      assert.fail(`expected ${expected} at ${x}, ${y}, found ${found}`);
-    }
-  }
 }
 
 for (const [name, picture] of Object.entries(PICTURES)) {
@@ -79,11 +61,11 @@ test("a malformed frame is refused or drawn, and leaves the decoder intact", () 
 test("no component writes outside its own memory, which cannot grow", () => {
   const { memory, decodeComponent, INPUT } = instance.exports;
   const bytes = new Uint8Array(memory.buffer);
-  // Behind the first component come the two others and the strip.
-  const others = bytes.subarray(instance.exports.STRIP.value - 2 * 8192).fill(0x5a);
+  // Behind the first component come the two others, an earlier tile and the strip.
+  const others = bytes.subarray(instance.exports.PLANES.value + 8192).fill(0x5a);
   for (let round = 0; round < 512; round++) {
     bytes.fill(round >> 1, INPUT.value, INPUT.value + 0xffff).set(NOISE[round], INPUT.value);
-    decodeComponent(0, round < 2 || round > 509 ? 0xffff : random(0x10000), round % 2);
+    decodeComponent(0, round < 2 || round > 509 ? 0xffff : random(0x10000), round & 1, round & 2);
   }
   assert.ok(others.every((byte) => byte === 0x5a));
   assert.throws(() => memory.grow(1), RangeError);

@@ -185,11 +185,11 @@ class AvailabilityStories {
         machines.plugIn(holder);
     }
 
-    /** A tab has no old picture to keep after a resize, or when its host was lost in between. */
+    /** A tab has no old picture to keep after a change of its keyboard layout, or when its host was lost in between. */
     private void typeAfterASlowLogon(TrustingBrowser browser, LabServer host) throws IOException {
         host.type("echo 'auth optional pam_exec.so /bin/sleep 1' >>/etc/pam.d/common-auth");
-        browser.run("resizeAndType", "resized");
-        awaitSaved("resized");
+        browser.run("changeLayoutAndType", "changed");
+        awaitSaved("changed");
         host.type("sed -i /sleep/d /etc/pam.d/common-auth");
     }
 

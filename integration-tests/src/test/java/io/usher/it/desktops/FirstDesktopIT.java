@@ -15,6 +15,7 @@ import org.junit.platform.suite.api.Suite;
     FirstLogonStories.class,
     MachineChangeStories.class,
     PackageStories.class,
+    PipelineStories.class,
     PowerStories.class,
     PrintStories.class,
     TemplateStories.class,

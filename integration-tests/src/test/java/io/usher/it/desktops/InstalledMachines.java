@@ -38,14 +38,18 @@ final class InstalledMachines {
         this.lab = lab;
         this.folder = folder;
         archive = new SharedClassArchive(folder.resolve("usher.jsa"));
-        // The path follows any progress messages.
-        List<String> printed = LabCommand.run(
-                        "", List.of(SOURCE_TREE + "/scripts/lab-root", DEBIAN), Duration.ofMinutes(30))
-                .lines()
-                .toList();
-        debian = Path.of(printed.get(printed.size() - 1));
+        debian = root(DEBIAN);
         String build = Installation.ofThisBuild().home().toString();
         LabCommand.run(List.of(SOURCE_TREE + "/scripts/package", "--installation", build, "--out", folder.toString()));
+    }
+
+    /** Returns the root file system of a release of Debian, and builds it if need be. */
+    static Path root(String release) {
+        // The path follows any progress messages.
+        return Path.of(LabCommand.run("", List.of(SOURCE_TREE + "/scripts/lab-root", release), Duration.ofMinutes(30))
+                .lines()
+                .toList()
+                .getLast());
     }
 
     LabServer bootDebian(String name, boolean withServices) throws IOException {

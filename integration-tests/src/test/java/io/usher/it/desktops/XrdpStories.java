@@ -50,12 +50,14 @@ class XrdpStories {
 
         run("tab-upgrade.mjs", INSTALL_BACKPORT + " -o Dpkg::Options::=--force-confold");
         awaitCheck("updates +ok(?s:.*)xrdp settings +ok .*\\ntab channel +ok");
-        run("tab-desktop.mjs");
+        run("tab-desktop.mjs", "H.264");
         run("sound.mjs", "Desktop", "tone");
+        new PipelineStories(site).play("H.264");
 
         site.host().type(INSTALL_BACKPORT + " --reinstall -o Dpkg::Options::=--force-confask,confnew");
         awaitCheck("updates +ok(?s:.*)applications +ok(?s:.*)xrdp settings +ok .*\\ntab channel +ok");
         assertThat(site.host().type("cat /etc/pam.d/xrdp-sesman")).contains("pam_limits", "check-one-time-password");
+        assertThat(site.host().type("cat /etc/xrdp/gfx.toml")).contains("Set by Usher");
         run("tab-application.mjs");
         site.afterStory(() -> site.usher("resource update editor --no-block-transfers --yes"));
         run("print.mjs", site.newUser().name());

@@ -280,7 +280,7 @@ class RouteMatrixTest {
         if (row.line().matches(".*/(launch|rdp-file)")) {
             return body;
         }
-        if (row.line().matches(".*/(wait|leave-queue)")) {
+        if (row.line().endsWith("/wait")) {
             body.put("resource", "full");
         }
         Response launched = call("POST /api/launch", cookie, body.encode());

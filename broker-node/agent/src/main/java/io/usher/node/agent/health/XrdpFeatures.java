@@ -3,6 +3,7 @@ package io.usher.node.agent.health;
 import com.google.common.collect.ImmutableMap;
 import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.logon.XrdpExtras;
+import io.usher.node.agent.logon.XrdpGraphics;
 import io.usher.node.agent.print.Printer;
 import io.usher.node.agent.session.BoundedCommand;
 import io.usher.node.agent.session.SessionScripts;
@@ -46,6 +47,7 @@ record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource session
     private List<Step> steps(XrdpConfiguration files) {
         List<Step> steps = new ArrayList<>(List.of(
                 version(),
+                codec(files),
                 feature("applications", helper.problem()),
                 files.allowsChannel("rdpsnd") ? sound() : feature("sound", Optional.of("allow rdpsnd in xrdp.ini")),
                 feature(
@@ -65,6 +67,18 @@ record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource session
                     "each is ended when its user logs on again, or an hour after its last client"));
         }
         return steps;
+    }
+
+    /** Desktops work with each, so a lesser one is no cause for a warning. */
+    private Step codec(XrdpConfiguration files) {
+        try {
+            XrdpGraphics graphics = XrdpGraphics.of(extras.root(), files);
+            String advice =
+                    graphics.advice().map(text -> "; for H.264, " + text).orElse("");
+            return HostChecks.ok("codec", graphics.codec().words() + advice);
+        } catch (IOException e) {
+            return HostChecks.warning("codec", "cannot read " + e.getMessage(), "check xrdp's installation");
+        }
     }
 
     private Step sound() {

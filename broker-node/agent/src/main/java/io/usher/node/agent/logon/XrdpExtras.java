@@ -25,9 +25,12 @@ public record XrdpExtras(Path root) {
     /** Looks each time, so that installing a package needs no restart. */
     void describe(PrepareLogonResponse.Builder logon) throws IOException {
         XrdpConfiguration settings = XrdpConfiguration.read(root);
+        XrdpGraphics graphics = XrdpGraphics.of(root, settings);
         logon.setLacksFuse(!hasFuse() || !settings.allowsFuse())
                 .setLacksSound(!hasSound() || !settings.allowsChannel("rdpsnd"))
-                .setNeedsWholeTiles(needsWholeTiles());
+                .setNeedsWholeTiles(needsWholeTiles())
+                .setHasGraphicsPipeline(graphics.hasPipeline())
+                .setHasH264(graphics.codec() == XrdpGraphics.Codec.H264);
     }
 
     /** Whether xrdp's group check lets an account pass. To a client, its refusal looks like a wrong password. */

@@ -112,13 +112,22 @@ final class Catalog {
         sessions.stream()
                 .filter(session -> RUNNING.contains(session.getState()))
                 .forEach(session -> tiles.add(tile(resource, session).put("earlier", !tiles.isEmpty())));
-        if (tiles.isEmpty()) {
-            tiles.add(tile(resource));
+        if (tiles.isEmpty() || opensAnother(resource, sessions)) {
+            JsonObject opener =
+                    tiles.isEmpty() ? tile(resource) : tile(resource).put("another", true);
+            tiles.add(resource.getWaiting() ? opener.put("waiting", true) : opener);
         }
         sessions.stream()
                 .filter(session -> session.getState() == Session.State.STATE_LOST)
                 .forEach(session -> tiles.add(tile(resource, session).put("lost", true)));
         return tiles;
+    }
+
+    /** Where a user may have several desktops, a request still returns to one that is disconnected. */
+    private static boolean opensAnother(UserResource resource, List<Session> sessions) {
+        return resource.getSeveralSessions()
+                && resource.getKind() != Resource.Kind.KIND_APPLICATION
+                && sessions.stream().noneMatch(session -> session.getState() == Session.State.STATE_DISCONNECTED);
     }
 
     private static JsonObject tile(UserResource resource, Session session) {

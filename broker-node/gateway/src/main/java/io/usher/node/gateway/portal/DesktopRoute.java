@@ -135,19 +135,21 @@ record DesktopRoute(
                                     request,
                                     route.brokers().timeout(),
                                     new DeadServerInterceptor()))
-                    .onSuccess(this::describe)
+                    .onSuccess(host -> describe(host, launch.terms()))
                     .onSuccess(host -> hostName = host.getHostName())
                     .compose(host -> HostPassword.choose(exchange, visitor, route.brokers(), launch, host)
                             .map(password -> destination(launch, host, password)));
         }
 
-        private void describe(PrepareLogonResponse host) {
+        private void describe(PrepareLogonResponse host, LaunchTerms terms) {
             if (!socket.isClosed()) {
-                socket.writeTextMessage(
-                        JsonObject.of("lacksFuse", host.getLacksFuse(), "lacksSound", host.getLacksSound())
-                                .put("idleTimeout", Durations.toMillis(host.getIdleTimeout()))
-                                .put("isAgentless", !host.getHostName().isEmpty())
-                                .encode());
+                socket.writeTextMessage(terms.addDevicesTo(
+                                JsonObject.of("lacksFuse", host.getLacksFuse(), "lacksSound", host.getLacksSound()))
+                        .put("hasPipeline", host.getHasGraphicsPipeline())
+                        .put("hasVideo", host.getHasH264())
+                        .put("idleTimeout", Durations.toMillis(host.getIdleTimeout()))
+                        .put("isAgentless", !host.getHostName().isEmpty())
+                        .encode());
             }
         }
 
@@ -171,7 +173,7 @@ record DesktopRoute(
                             // Without an agent, nobody can tell which xrdp a host has.
                             .withWholeTiles(host.getNeedsWholeTiles() || isAgentless())
                             .from(client()),
-                    launch.terms().blocked(),
+                    launch.terms().rules(),
                     // Only PAM knows one-time passwords.
                     host.getOneTimePassword().isEmpty()
                             ? Optional.of(WindowsPassword.logon(exchange, visitor, host.getHostName(), typed))

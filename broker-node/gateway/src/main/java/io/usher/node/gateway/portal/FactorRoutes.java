@@ -82,7 +82,13 @@ record FactorRoutes(SiteClient brokers, SignInCookies cookies, PortalSettings se
         return exchange.after(brokers.callAsync(SecondFactorServiceGrpc.getCreateChallengeMethod(), request))
                 .map(found -> found.getTotpUri().isEmpty()
                         ? new JsonObject(found.getPasskeyOptions())
-                        : JsonObject.of("secret", found.getTotpSecret(), "image", image(found.getTotpUri())));
+                        : JsonObject.of(
+                                "secret",
+                                found.getTotpSecret(),
+                                "link",
+                                found.getTotpUri(),
+                                "image",
+                                image(found.getTotpUri())));
     }
 
     /** Returns the QR code of a text as a data URL. */

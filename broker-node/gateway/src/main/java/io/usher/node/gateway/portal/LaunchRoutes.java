@@ -11,7 +11,6 @@ import io.usher.proto.v1.AnswerFormat;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
 import io.usher.proto.v1.Assignment;
-import io.usher.proto.v1.CancelQueueEntryRequest;
 import io.usher.proto.v1.EndOwnSessionRequest;
 import io.usher.proto.v1.LaunchFailureCause;
 import io.usher.proto.v1.LogonServiceGrpc;
@@ -63,7 +62,6 @@ final class LaunchRoutes {
         router.post("/api/rdp-file").handler(Replies.json(cookies.required(this::rdpFile)));
         router.post("/api/end-session").handler(Replies.json(cookies.required(this::endSession)));
         router.post("/api/wait").handler(Replies.json(cookies.required(this::waitForChange)));
-        router.post("/api/leave-queue").handler(Replies.json(cookies.required(this::leaveQueue)));
         new ShadowRoutes(brokers, cookies).addTo(router);
     }
 
@@ -146,7 +144,7 @@ final class LaunchRoutes {
                 : Future.succeededFuture(seat);
     }
 
-    /** The queue entry is sealed, because a gateway may watch and cancel any user's entry. */
+    /** The queue entry is sealed, because a gateway may watch any user's entry. */
     private static JsonObject queued(Visitor visitor, QueueEntry entry, LaunchTerms terms) {
         JsonObject place = terms.addTo(JsonObject.of("name", entry.getName(), "resource", entry.getResource()));
         return JsonObject.of(
@@ -192,15 +190,6 @@ final class LaunchRoutes {
                         ? Future.succeededFuture(
                                 JsonObject.of("place", exchange.text("place"), "position", shown, "machine", machine))
                         : Future.failedFuture(cause));
-    }
-
-    private Future<JsonObject> leaveQueue(Exchange exchange, Visitor visitor) {
-        CancelQueueEntryRequest request = CancelQueueEntryRequest.newBuilder()
-                .setName(visitor.open(Seal.Purpose.QUEUE_ENTRY, exchange.text("place"))
-                        .getString("name"))
-                .build();
-        return exchange.after(brokers.callAsync(QueueServiceGrpc.getCancelQueueEntryMethod(), request))
-                .map(JsonObject.of());
     }
 
     private Future<JsonObject> endSession(Exchange exchange, Visitor visitor) {

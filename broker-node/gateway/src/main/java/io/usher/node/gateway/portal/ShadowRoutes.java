@@ -7,6 +7,7 @@ import io.usher.node.gateway.CallFailures;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
+import io.usher.node.gateway.portal.rdp.ChannelRules;
 import io.usher.node.gateway.portal.rdp.Destination;
 import io.usher.node.gateway.portal.rdp.HostVerifier;
 import io.usher.node.gateway.portal.rdp.LogonData;
@@ -87,7 +88,7 @@ record ShadowRoutes(SiteClient brokers, SignInCookies cookies) {
                         way.getString("ticket"),
                         HostVerifier.pinned(way.getBinary("certificate")),
                         NO_LOGON,
-                        BLOCKED,
+                        ChannelRules.blocking(BLOCKED),
                         Optional.empty()));
     }
 

@@ -130,6 +130,7 @@ final class FakeSite implements AutoCloseable {
 
     volatile String icon = "";
     final AtomicReference<Resource.Kind> kind = new AtomicReference<>(Resource.Kind.KIND_DESKTOP);
+    final AtomicBoolean allowsSeveralSessions = new AtomicBoolean();
     final AtomicReference<UnaryOperator<Assignment.Builder>> assigned = new AtomicReference<>(same -> same);
     final AtomicReference<UnaryOperator<PrepareLogonResponse.Builder>> prepared = new AtomicReference<>(same -> same);
 
@@ -286,6 +287,7 @@ final class FakeSite implements AutoCloseable {
                             .setResource("resources/office")
                             .setIcon(isHashed ? "" : icon)
                             .setIconSha256(isHashed ? hash : "")
+                            .setSeveralSessions(allowsSeveralSessions.get())
                             .setKind(kind.get()))
                     .build();
         });

@@ -9,6 +9,7 @@ import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.Status;
 import io.grpc.protobuf.StatusProto;
+import io.usher.node.gateway.portal.rdp.ChannelRules;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.Assignment;
 import io.usher.proto.v1.QueueEntry;
@@ -74,6 +75,19 @@ class LaunchRoutesTest {
         assertThat(tile.getMap()).contains(entry("id", "office"), entry("session", SESSION), entry("lost", true));
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, STATE_ACTIVE, 2", "true, STATE_DISCONNECTED, 1", "false, STATE_ACTIVE, 1"})
+    void aSecondTileOpensAnotherDesktopWhereARequestWould(boolean isAllowed, String state, int count) throws Exception {
+        setSession("state: " + state + " running_resources: 'resources/office'");
+        portal.site.allowsSeveralSessions.set(isAllowed);
+
+        JsonArray tiles = call("tiles", JsonObject.of()).getJsonArray("tiles");
+
+        portal.site.allowsSeveralSessions.set(false);
+        assertThat(tiles).hasSize(count);
+        assertThat(tiles.getJsonObject(count - 1).containsKey("session")).isEqualTo(count == 1);
+    }
+
     @Test
     void aClickAsksForItsResourceAlone() throws Exception {
         call("launch", JsonObject.of("resource", "office"));
@@ -105,7 +119,7 @@ class LaunchRoutesTest {
         Assignment assignment =
                 Assignment.newBuilder().setHostOpensResource(hostOpens).build();
 
-        assertThat(Launch.of(assignment, new LaunchTerms("mousepad", Set.of()))
+        assertThat(Launch.of(assignment, new LaunchTerms("mousepad", ChannelRules.blocking(Set.of())))
                         .terms()
                         .commandLine())
                 .isEqualTo(hostOpens ? "" : "mousepad");

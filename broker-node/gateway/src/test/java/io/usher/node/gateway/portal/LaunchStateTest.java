@@ -3,6 +3,7 @@ package io.usher.node.gateway.portal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
+import io.usher.node.gateway.portal.rdp.ChannelRules;
 import io.usher.proto.v1.Session;
 import java.util.List;
 import java.util.Set;
@@ -24,8 +25,13 @@ class LaunchStateTest {
             HOST_LOST    | state: STATE_LOST fence: '7'
             """)
     void followsFromTheSession(LaunchState expected, String session) throws TextFormat.ParseException {
-        Launch launch =
-                new Launch("sessions/s-7-0", "7", "ticket", List.of("h1:3389"), new LaunchTerms("", Set.of()), true);
+        Launch launch = new Launch(
+                "sessions/s-7-0",
+                "7",
+                "ticket",
+                List.of("h1:3389"),
+                new LaunchTerms("", new ChannelRules(Set.of(), true, false)),
+                true);
 
         assertThat(LaunchState.of(launch, TextFormat.parse(session, Session.class)))
                 .isEqualTo(expected);

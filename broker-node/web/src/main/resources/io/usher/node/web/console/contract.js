@@ -538,6 +538,7 @@ export const MESSAGES = {
     "resource": "text", "kind": "text", "displayName": "text", "folderPath": "text[]", "state": "text",
     "maintenanceMessage": "text", "visibility": "text", "stateOwner": "text", "filters": "FilterFinding[]",
     "icon": "text", "commandLine": "text", "blockedTransfers": "text[]", "deletesFiles": "flag", "iconSha256": "text",
+    "multipleMonitors": "flag", "microphone": "flag", "waiting": "flag", "severalSessions": "flag",
   },
   "UserSecondFactors": {
     "user": "text", "totp": "flag", "passkeys": "number", "wrongCodes": "number", "unlockTime": "time",
@@ -773,11 +774,11 @@ export const SETTINGS = {
   },
   "Resource.multipleMonitors": {
     label: "Use all monitors", option: "multiple-monitors",
-    comment: "Whether its .rdp files ask the client to use all of its monitors. A tab uses one.",
+    comment: "Whether its .rdp files ask the client to use all of its monitors, and a tab offers a second one.",
   },
   "Resource.microphone": {
     label: "Use the microphone", option: "microphone",
-    comment: "Whether its .rdp files ask the client to pass on its microphone. A tab has none.",
+    comment: "Whether its .rdp files ask the client to pass on its microphone, and a tab may do so.",
   },
   "SecuritySettings.hostAccountRoles": {
     label: "Give roles to host accounts", negatable: true, option: "host-account-roles",

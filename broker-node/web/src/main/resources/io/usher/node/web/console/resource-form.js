@@ -27,7 +27,7 @@ const NEW = {
 
 const ADVANCED = declared("Resource", {
   blockedTransfers: { group: "Clipboard and files" },
-  multipleMonitors: { group: "Remote Desktop clients" }, microphone: { group: "Remote Desktop clients" },
+  multipleMonitors: { group: "Devices" }, microphone: { group: "Devices" },
   concurrentUserLimit: { group: "Licences" }, overConcurrentUserLimit: { group: "Licences" },
   requiredLabels: { group: "Host labels", hint: "A host must have all of them, such as “gpu=yes, zone=east”." },
   preferredLabels: { group: "Host labels", hint: "In order of preference." },

@@ -115,7 +115,7 @@ public final class DesktopRelay {
             admission
                     .open(CleanPath.token(message.getBytes()))
                     .compose(destination -> {
-                        filter = Optional.of(new TransferFilter(destination.blocked()));
+                        filter = Optional.of(new TransferFilter(destination.rules()));
                         return connector
                                 .connect(destination)
                                 .recover(cause ->
@@ -136,8 +136,11 @@ public final class DesktopRelay {
         sequence = Optional.of(connected.sequence());
         browser.write(connected.answer());
         Optional<HostWatch> watch = admission.isAgentless() ? Optional.of(new HostWatch()) : Optional.empty();
-        socket.handler(bytes -> watch.flatMap(reader -> reader.read(bytes))
-                .ifPresentOrElse(given -> hostEnded(socket, given), () -> toBrowser.add(bytes)));
+        socket.handler(bytes -> {
+            filter.orElseThrow().watchHost(bytes);
+            watch.flatMap(reader -> reader.read(bytes))
+                    .ifPresentOrElse(given -> hostEnded(socket, given), () -> toBrowser.add(bytes));
+        });
         socket.exceptionHandler(cause -> broke("host_closed", cause));
         socket.endHandler(closed -> end("host_closed"));
     }

@@ -3,15 +3,10 @@ package io.usher.node.gateway.portal.rdp;
 import io.usher.node.gateway.portal.rdp.HostEnding.Kind;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds in the stream of an agentless host why it ends the connection (MS-RDPBCGR 1.3.1.4). */
 final class HostWatch {
-    private static final Logger LOG = LoggerFactory.getLogger(HostWatch.class);
-
     private static final int DISCONNECT_ULTIMATUM = 8;
-    private static final int SEND_DATA_INDICATION = 26;
 
     private static final int SEC_LICENSE_PKT = 0x80;
     private static final int LICENSING_TYPE = 4;
@@ -43,22 +38,13 @@ final class HostWatch {
         LOGGED_ON
     }
 
-    private final PacketSplitter splitter = new PacketSplitter();
+    private final HostReader reader = new HostReader("a log-off on this connection will not be noticed");
     private Phase phase = Phase.CONNECTING;
     private Optional<HostEnding> ending = Optional.empty();
-    private boolean isUnreadable;
 
     /** Takes the next bytes of the host, and returns the first reason that it has given so far. */
     Optional<HostEnding> read(Buffer bytes) {
-        if (!isUnreadable) {
-            try {
-                splitter.inspect(bytes, this::packet);
-            } catch (RelayException e) {
-                // Whether the connection can go on is for the browser's client to decide.
-                isUnreadable = true;
-                LOG.info("a host sent a malformed RDP packet; a log-off on this connection will not be noticed");
-            }
-        }
+        reader.read(bytes, this::packet);
         return ending;
     }
 
@@ -67,7 +53,7 @@ final class HostWatch {
         if (type == DISCONNECT_ULTIMATUM && isBefore(Phase.ACTIVE)) {
             // GNOME Remote Desktop leaves after licensing, without a code, if a client lacks the graphics pipeline.
             end(phase == Phase.LICENSED ? HostEnding.NEEDS_GRAPHICS : HostEnding.UNEXPLAINED);
-        } else if (type == SEND_DATA_INDICATION && PacketEdits.isOnIoChannel(packet)) {
+        } else if (PacketEdits.isFromHost(packet) && PacketEdits.isOnIoChannel(packet)) {
             Buffer pdu = packet.slice(PacketEdits.payload(packet), packet.length());
             // Only licensing has security flags in the place of the length.
             int first = pdu.getUnsignedShortLE(0);

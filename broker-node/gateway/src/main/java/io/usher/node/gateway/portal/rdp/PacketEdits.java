@@ -23,6 +23,7 @@ final class PacketEdits {
 
     private static final int CONNECT_INITIAL = 0x7f65;
     private static final int SEND_DATA_REQUEST = 0x64;
+    private static final int SEND_DATA_INDICATION = 0x68;
     /** Where a Send Data Request has the length of its payload: one byte, or two if the top bit is set. */
     private static final int PAYLOAD_LENGTH = 13;
 
@@ -40,6 +41,8 @@ final class PacketEdits {
     private static final int INFO_TEXTS = 5;
     private static final int INFO_AUTOLOGON = 0x0008;
     private static final int INFO_UNICODE = 0x0010;
+    /** It would hide the host's channels from {@link DynamicChannelFilter}. */
+    private static final int INFO_COMPRESSION = 0x0080;
 
     private static final int CONFIRM_ACTIVE = 3;
 
@@ -82,7 +85,8 @@ final class PacketEdits {
         for (int text = 0; text < INFO_TEXTS; text++) {
             rest += packet.getUnsignedShortLE(start + INFO_LENGTHS + 2 * text) + 2;
         }
-        int flags = ClientInfoFixes.allowSound(packet.getIntLE(start + INFO_FLAGS)) & ~INFO_AUTOLOGON;
+        int flags =
+                ClientInfoFixes.allowSound(packet.getIntLE(start + INFO_FLAGS)) & ~(INFO_AUTOLOGON | INFO_COMPRESSION);
         if ((flags & INFO_UNICODE) == 0 || rest > packet.length()) {
             throw RelayException.malformed("a Client Info with five Unicode strings");
         }
@@ -118,6 +122,11 @@ final class PacketEdits {
     /** That channel carries input, and everything else that is not a virtual channel. */
     static boolean isOnIoChannel(Buffer packet) {
         return packet.getUnsignedShort(CHANNEL) == IO_CHANNEL;
+    }
+
+    /** Whether a TPKT packet is a Send Data Indication. */
+    static boolean isFromHost(Buffer packet) {
+        return packet.getUnsignedByte(MCS) >> 2 == SEND_DATA_INDICATION >> 2;
     }
 
     private static boolean isData(Buffer packet) {

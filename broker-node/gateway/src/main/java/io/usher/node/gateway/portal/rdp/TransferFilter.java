@@ -9,9 +9,9 @@ import java.util.Set;
  * files only on request, so this one direction is enough.
  *
  * <p>The user controls the browser, and could give a channel any name. So every virtual channel is read as the
- * clipboard (MS-RDPECLIP), and only the allowed clipboard messages pass. That also stops drives and dynamic channels.
- * Sound needs two confirmations, which read as clipboard messages without data. A printout counts as a file from the
- * host.
+ * clipboard (MS-RDPECLIP), and only the allowed clipboard messages pass. That also stops drives. Sound needs two
+ * confirmations, which read as clipboard messages without data. A printout counts as a file from the host. The
+ * exception is the channel that the host has shown to carry the dynamic ones: see {@link DynamicChannelFilter}.
  *
  * <p>Requests to the session helper start with the type of the clipboard message that has the same effect. Its
  * tab_channel.py relies on no allowed message starting with a zero byte or with two hexadecimal digits.
@@ -19,12 +19,6 @@ import java.util.Set;
 final class TransferFilter {
     private static final int X224_DATA = 0x02f0;
     private static final int SEND_DATA_REQUEST = 25;
-
-    private static final int CHUNK_HEADER = 8;
-    private static final int FIRST_CHUNK = 1;
-    private static final int LAST_CHUNK = 2;
-    /** The third byte of a chunk's flags; what is compressed cannot be checked. */
-    private static final int COMPRESSION = 0xff0000;
 
     private static final int CLIPBOARD_HEADER = 8;
     private static final int FORMAT_LIST = 2;
@@ -41,14 +35,21 @@ final class TransferFilter {
     private static final int NONE = -1;
 
     private final Set<Transfer> blocked;
+    private final DynamicChannelFilter dynamicChannels;
     private final PacketSplitter splitter = new PacketSplitter();
     /** The channel on which an allowed message has begun and not ended. */
     private int openChannel = NONE;
 
     private boolean hasSentFormats;
 
-    TransferFilter(Set<Transfer> blocked) {
-        this.blocked = Set.copyOf(blocked);
+    TransferFilter(ChannelRules rules) {
+        this.blocked = rules.blocked();
+        this.dynamicChannels = new DynamicChannelFilter(rules);
+    }
+
+    /** Takes the next bytes of the host, before the browser gets them. */
+    void watchHost(Buffer bytes) {
+        dynamicChannels.watchHost(bytes);
     }
 
     /**
@@ -57,7 +58,7 @@ final class TransferFilter {
      * @throws RelayException if they are not valid RDP
      */
     Buffer pass(Buffer bytes) {
-        return blocked.isEmpty() ? bytes : splitter.rewrite(bytes, this::filter);
+        return splitter.rewrite(bytes, this::filter);
     }
 
     private Buffer filter(Buffer packet) {
@@ -67,27 +68,25 @@ final class TransferFilter {
         if (packet.getUnsignedShort(4) != X224_DATA) {
             throw RelayException.malformed("X.224 data");
         }
-        boolean isVirtualChannel =
-                packet.getUnsignedByte(PacketEdits.MCS) >> 2 == SEND_DATA_REQUEST && !PacketEdits.isOnIoChannel(packet);
-        return isVirtualChannel ? chunk(packet) : packet;
+        if (packet.getUnsignedByte(PacketEdits.MCS) >> 2 != SEND_DATA_REQUEST || PacketEdits.isOnIoChannel(packet)) {
+            return packet;
+        }
+        Chunk chunk = Chunk.of(packet);
+        if (dynamicChannels.carries(chunk)) {
+            return dynamicChannels.filter(packet, chunk);
+        }
+        return blocked.isEmpty() ? packet : asClipboard(packet, chunk);
     }
 
-    private Buffer chunk(Buffer packet) {
-        int channel = packet.getUnsignedShort(PacketEdits.CHANNEL);
-        int header = PacketEdits.payload(packet);
-        int flags = packet.getIntLE(header + 4);
-        boolean isFirst = (flags & FIRST_CHUNK) != 0;
-        boolean hasType = isFirst && packet.length() >= header + CHUNK_HEADER + CLIPBOARD_HEADER;
-        int type = hasType ? packet.getUnsignedShortLE(header + CHUNK_HEADER) : NONE;
-        boolean isWhole = hasType
-                && (flags & LAST_CHUNK) != 0
-                && packet.getIntLE(header) == packet.length() - header - CHUNK_HEADER;
-        boolean isAllowed =
-                allows(type) || (isWhole && isForSoundOrPrinter(packet.slice(header + CHUNK_HEADER, packet.length())));
-        boolean passes = (flags & COMPRESSION) == 0 && (isFirst ? isAllowed : channel == openChannel);
+    private Buffer asClipboard(Buffer packet, Chunk chunk) {
+        int channel = chunk.channel();
+        boolean hasType = chunk.isFirst() && chunk.data().length() >= CLIPBOARD_HEADER;
+        int type = hasType ? chunk.data().getUnsignedShortLE(0) : NONE;
+        boolean isAllowed = allows(type) || (hasType && chunk.isWhole() && isForSoundOrPrinter(chunk.data()));
+        boolean passes = !chunk.isCompressed() && (chunk.isFirst() ? isAllowed : channel == openChannel);
         // A message of another channel may come between the chunks of a long one.
-        if ((passes && (flags & LAST_CHUNK) == 0) || channel == openChannel) {
-            openChannel = passes && (flags & LAST_CHUNK) == 0 ? channel : NONE;
+        if ((passes && !chunk.isLast()) || channel == openChannel) {
+            openChannel = passes && !chunk.isLast() ? channel : NONE;
         }
         if (type == CAPABILITIES) {
             // The client begins anew, since a host that was not ready has missed its first list.
@@ -122,12 +121,6 @@ final class TransferFilter {
 
     /** The clipboard starts to work, in either direction, only after the client's first list of formats. */
     private static Buffer noFormats(Buffer packet) {
-        return PacketEdits.withPayload(
-                packet,
-                Buffer.buffer()
-                        .appendIntLE(CLIPBOARD_HEADER)
-                        .appendIntLE(FIRST_CHUNK | LAST_CHUNK)
-                        .appendIntLE(FORMAT_LIST)
-                        .appendIntLE(0));
+        return Chunk.replace(packet, Buffer.buffer().appendIntLE(FORMAT_LIST).appendIntLE(0));
     }
 }

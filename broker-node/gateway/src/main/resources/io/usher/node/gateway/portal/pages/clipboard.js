@@ -60,6 +60,7 @@ export function setUpClipboard(screen) {
  */
 export function shareClipboard({ text: connection, helper }, { session, blocked }) {
   remote = connection;
+  required("paste").hidden = blocked.includes("clipboard_to_host");
   helper.onClipboard = () => connection.useHelper(helper);
   connection.terms = {
     session,

@@ -1,12 +1,13 @@
 // The page of one desktop or application: gets a seat, connects, and comes back until there is a reason to stop.
 import { Refusal } from "./api.js";
+import { awaitClickAfterBack } from "./back-button.js";
 import { keepDesktopClipboard, shareClipboard } from "./clipboard.js";
 import { CRASHED, untilCrash } from "./ironrdp/crash.js";
 import { lift, makeOpaque, offer, showProgress } from "./curtain.js";
 import { noteDisposable } from "./disposable.js";
 import { byId } from "./dom.js";
 import { downloadRdpFile } from "./download.js";
-import { SCREEN_LOCKED, eraseOnLeaving, erasePicture, eraseSession, signInToUnlock } from "./end-of-access.js";
+import { SCREEN_LOCKED, eraseAfter, eraseOnLeaving, erasePicture, signInToUnlock } from "./end-of-access.js";
 import { isUsingClipboard, transferFiles } from "./files.js";
 import { awaitPicture, explainBlackPicture } from "./first-picture.js";
 import { IDLE, IdleTimer } from "./idle.js";
@@ -40,16 +41,16 @@ let onChange = () => {};
 // Set while a desktop is shown.
 let onSwitch;
 
-// A page that the back button restores has lost its connection and its place in the queue.
-addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
 eraseOnLeaving();
 translatePage();
 showProgress(text("connecting"));
 keyboardLayout().then((tag) => openAhead(LAYOUTS[tag]));
 // Before the seat is asked for: on a slow line its ticket would end while the RDP client loads.
-const screen = await import("./screen.js").catch(offerReload);
+const screen = await import("./desktop-screen.js").catch(offerReload);
 await setUpToolbar(screen, () => onChange());
+screen.whenLineIsSlow(() => onChange());
 setUpLauncher((link) => onSwitch ? onSwitch(link) : location.assign(link), screen.focusScreen);
+await awaitClickAfterBack(opening);
 // The first click is the one that has loaded this page.
 for (let clicked = 0; ; clicked = performance.now()) {
   const idle = new IdleTimer();
@@ -58,7 +59,7 @@ for (let clicked = 0; ; clicked = performance.now()) {
   idle.stop();
   dropPicture();
   if (reason !== "switched") {
-    eraseSession();
+    eraseAfter(reason);
     await tellEnd(reason);
   }
   showProgress(text("connecting"));
@@ -124,7 +125,7 @@ async function explain(seat, end) {
 }
 
 function settings() {
-  return { size: screen.wantedSize(), keyboard: LAYOUTS[byId("keyboard").value] };
+  return { size: screen.wantedSize(), keyboard: LAYOUTS[byId("keyboard").value], isSlow: screen.isLineSlow() };
 }
 
 // Resolves when the desktop needs other settings. While no broker answers, there would be no way back to it.
@@ -132,6 +133,9 @@ function settingsChanged(used, seat, isShown) {
   let timer;
   return new Promise((resolve) => {
     onChange = async () => {
+      if (isShown() && screen.arrangeMonitors()) {
+        used.size = screen.wantedSize();
+      }
       if (!isShown() || JSON.stringify(settings()) === JSON.stringify(used)) {
         return;
       }
@@ -170,6 +174,7 @@ async function connect(seat, logon, watch, idle) {
     awaitReplacement(host).then(() => isShown() && reveal());
     offerLogOff({ session: seat.session, isAgentless }, connection.signal, screen.focusScreen);
     showQuality(connection.signal);
+    screen.useMonitors(host);
     setTimeout(onChange, LOGON);
   };
   const onConnected = (host) => {
@@ -188,7 +193,7 @@ async function connect(seat, logon, watch, idle) {
   const isReplaceable = () => isShown() && !isUsingClipboard();
   const interruption = Promise.race([changed, switched, watch.failure, idle.expiry]);
   const reason = await untilCrash(() => screen.showDesktop(
-    { ...used, launch, onConnected, isReplaceable, interruption }));
+    { ...used, launch, onConnected, isReplaceable, interruption, choosePipeline: screen.choosePipeline }));
   onSwitch = undefined;
   connection.abort();
   if (picture && reason !== "changed") {

@@ -1,6 +1,7 @@
 // Where a download goes while it is incomplete. It gets its name only once it is whole.
 import { MAX_BYTES, save } from "./transfers.js";
 
+/** @typedef {FileSystemFileHandle & { remove(): Promise<void> }} Handle */
 /**
  * @typedef {object} Target
  * @property {(data: Uint8Array<ArrayBuffer>) => Promise<void>} write
@@ -16,16 +17,28 @@ import { MAX_BYTES, save } from "./transfers.js";
  * @returns {Promise<Target | undefined>} nothing if the user declines
  */
 export async function openTarget(name, size) {
-  /** @type {((options: object) => Promise<FileSystemFileHandle & { remove(): Promise<void> }>) | undefined} */
+  /** @type {((options: object) => Promise<Handle>) | undefined} */
   const pick = Reflect.get(globalThis, "showSaveFilePicker");
   // After a pause, the click that has asked for the file no longer allows a dialog.
   if (size <= MAX_BYTES || !pick || !navigator.userActivation.isActive) {
     return blobTarget(name);
   }
-  const handle = await pick({ suggestedName: name, startIn: "downloads" })
-    .catch((error) => error.name === "AbortError" ? undefined : Promise.reject(error));
-  const file = await handle?.createWritable();
-  return handle && file && {
+  try {
+    return await fileTarget(await pick({ suggestedName: name, startIn: "downloads" }));
+  } catch (error) {
+    const { name: kind } = /** @type {Error} */ (error);
+    // A policy of the browser can forbid the dialog.
+    if (kind === "NotAllowedError" || kind === "SecurityError") {
+      return blobTarget(name);
+    }
+    return kind === "AbortError" ? undefined : Promise.reject(error);
+  }
+}
+
+/** @type {(handle: Handle) => Promise<Target>} */
+async function fileTarget(handle) {
+  const file = await handle.createWritable();
+  return {
     write: (data) => file.write(data),
     finish: () => file.close(),
     // The dialog has created an empty file.

@@ -1,11 +1,13 @@
 // Leaves nothing of a session in its tab for the next person at this browser.
 import { required } from "./elements.js";
 import { eraseScreen } from "./erase-screen.js";
-import { cancelTransfers } from "./home-transfers.js";
+import { cancelTransfers, endTransfers } from "./home-transfers.js";
+import { IDLE } from "./idle.js";
 import { dropPicture } from "./interruption.js";
 import { forgetCopied } from "./ironrdp/remote-text.js";
 import { dismissAllExcept } from "./notice.js";
 import { discardPrintouts } from "./printouts.js";
+import { closeSecondMonitor } from "./second-monitor.js";
 import { onSignOut, returnAfterSignIn, signOutLocally } from "./sign-out.js";
 
 /** The reason for a sign-in that has ended because the user has locked the desktop's screen. */
@@ -16,8 +18,18 @@ export function erasePicture() {
   eraseScreen();
 }
 
-export function eraseSession() {
+/** @param {string} reason why the page has given up its connection */
+export function eraseAfter(reason) {
+  // After those, somebody else may be at the screen.
+  if (![SCREEN_LOCKED, "unauthenticated", IDLE].includes(reason)) {
+    endTransfers();
+  }
+  eraseSession();
+}
+
+function eraseSession() {
   erasePicture();
+  closeSecondMonitor();
   forgetCopied();
   required("copy").hidden = true;
   cancelTransfers();

@@ -110,8 +110,9 @@ async function send(answer) {
 }
 
 async function offerApp() {
-  const { secret, image } = await ask("challenge", { purpose: "enroll-totp" });
+  const { secret, image, link: appLink } = await ask("challenge", { purpose: "enroll-totp" });
   part("qr").setAttribute("src", image);
+  part("open-app").setAttribute("href", appLink);
   part("secret").textContent = secret.replace(/.{4}(?!$)/g, "$& ");
   part("advice").textContent = text("factorScan");
   part("passkey").hidden = part("app").hidden = true;

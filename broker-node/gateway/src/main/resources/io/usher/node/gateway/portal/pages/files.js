@@ -5,6 +5,7 @@
 import { warned } from "./disposable.js";
 import { required } from "./elements.js";
 import { HomeFolder } from "./home-folder.js";
+import { endTransfers } from "./home-transfers.js";
 import { dismiss, notify } from "./notice.js";
 import { Progress } from "./progress.js";
 import { text } from "./texts.js";
@@ -77,6 +78,8 @@ export function transferFiles({ files: provider, helper }, { session, blocked, h
   const upload = isBlocked("to_host") ? "uploadBlocked" : undefined;
   const download = isBlocked("from_host") ? "downloadBlocked" : undefined;
   connection = { provider, obstacle: { upload: upload ?? (hasFuse ? undefined : "noFuse"), download }, onClipboard };
+  required("upload").hidden = upload !== undefined;
+  endTransfers(session);
   home = new HomeFolder(helper, { session, blocked: { upload, download }, ended });
   home.onAvailable = () => showLimits(HOME_LIMITS);
   showLimits(LIMITS);

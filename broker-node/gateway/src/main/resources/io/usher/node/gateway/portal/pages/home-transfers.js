@@ -17,6 +17,8 @@ import { HOME_LIMITS, MAX_HOME_BYTES, describe } from "./transfers.js";
  */
 
 const UPLOAD = "home folder";
+/** The reason for cancelling a transfer of which the page must show nothing. */
+const ERASED = "erased";
 /** The helper has keys for twice as many. */
 const MAX_RUNNING = 8;
 const FAILURES = new Map(Object.entries({
@@ -45,16 +47,29 @@ export function isMovingFiles() {
 }
 
 export function cancelTransfers() {
-  running.forEach(({ cancel }) => cancel.abort());
+  running.forEach(({ cancel }) => cancel.abort(ERASED));
+}
+
+/**
+ * Ends transfers that cannot go on, and tells the user.
+ * @param {string} [kept] the session whose transfers can
+ */
+export function endTransfers(kept) {
+  running.forEach(({ session, cancel }) => session === kept || cancel.abort(new Error("ended")));
 }
 
 /** @type {(session: string, files: File[]) => Promise<void>} */
 export async function uploadFiles(session, files) {
   dismiss("uploaded");
+  dismiss("not uploaded");
   const saved = [];
   for (const file of files) {
-    const name = await run({ session, topic: UPLOAD, direction: "upload", name: file.name },
+    const cancel = new AbortController();
+    const name = await run({ session, topic: UPLOAD, direction: "upload", name: file.name, cancel },
       (transfer) => streams.upload(file, transfer));
+    if (cancel.signal.reason === ERASED) {
+      return;
+    }
     if (name === undefined) {
       break;
     }
@@ -65,13 +80,18 @@ export async function uploadFiles(session, files) {
     const note = visible && ` ${text("dotRemoved", { names: visible })}`;
     notify("uploaded", warned(text("uploadedToFolder", describe(saved)) + note));
   }
+  // The user has cancelled the first of them, or was told why it failed.
+  if (saved.length + 1 < files.length) {
+    const names = files.slice(saved.length).map(({ name }) => name).join(", ");
+    notify("not uploaded", text("notUploaded", { names }), { isError: true });
+  }
 }
 
 /** @type {(session: string, path: string[]) => Promise<boolean>} resolves with whether the browser has the file */
 export async function downloadFile(session, path) {
   const name = path[path.length - 1];
   const topic = `download ${path.join("/")}`;
-  return await run({ session, topic, direction: "download", name }, async (transfer) => {
+  return await run({ session, topic, direction: "download", name, cancel: new AbortController() }, async (transfer) => {
     const { size, version } = await streams.describeFile(path, transfer);
     if (size > MAX_HOME_BYTES) {
       throw new Error("large");
@@ -90,16 +110,16 @@ export async function downloadFile(session, path) {
 /**
  * Shows the progress of a transfer, and its failure.
  * @template T
- * @param {{ session: string, topic: string, direction: "upload" | "download", name: string }} terms
+ * @param {{ session: string, topic: string, direction: "upload" | "download", name: string, cancel: AbortController }}
+ *   terms
  * @param {(transfer: streams.Transfer) => Promise<T>} move
  * @returns {Promise<T | undefined>} nothing if it has failed or is cancelled
  */
-async function run({ session, topic, direction, name }, move) {
+async function run({ session, topic, direction, name, cancel }, move) {
   if (running.has(topic) || running.size >= MAX_RUNNING) {
     notify("refusal", text("transferRunning"), { isError: true });
     return undefined;
   }
-  const cancel = new AbortController();
   const { signal } = cancel;
   const progress = new Progress(topic, text(`${direction}ing`, { name }), () => cancel.abort());
   const onProgress = (/** @type {number} */ share) => signal.aborted || progress.update(share);
@@ -110,7 +130,9 @@ async function run({ session, topic, direction, name }, move) {
     dismiss(topic);
     return result;
   } catch (error) {
-    if (!signal.aborted) {
+    if (signal.reason?.message === "ended") {
+      notify(topic, text("transferEnded", { name }), { isError: true });
+    } else if (!signal.aborted) {
       console.warn(direction, error);
       const failure = FAILURES.get(/** @type {Error} */ (error).message) ?? "transferFailed";
       notify(topic, text(failure, { ...HOME_LIMITS, name }), { isError: true });

@@ -54,7 +54,7 @@ export class KeyTranslator {
    * @returns {Input[] | string} a character if the host's key in that position would type another one
    */
   keyDown(event) {
-    const { code, key } = event;
+    const [code, { key }] = [codeOf(event), event];
     if (LOCKS.includes(key)) {
       return [];
     }
@@ -63,7 +63,7 @@ export class KeyTranslator {
       return this.#modifierDown(event);
     }
     this.#pending = undefined;
-    if (this.#isMisplaced(event)) {
+    if (isOnlyText(event) || this.#isMisplaced(event)) {
       return key;
     }
     const sent = code === "CapsLock" && REMAPPED.includes(key) ? key : code;
@@ -88,7 +88,7 @@ export class KeyTranslator {
     // Never presses anything: the flags of a release can still include that key, or the false Ctrl.
     const kept = this.#wanted(event, released).filter((code) => this.#modifiers.has(code));
     const tap = isTap ? [down(event.code), up(event.code)] : [];
-    return [...tap, ...this.#keyUp(event.code), ...this.#setModifiers(kept)];
+    return [...tap, ...this.#keyUp(codeOf(event)), ...this.#setModifiers(kept)];
   }
 
   /**
@@ -247,6 +247,21 @@ export class KeyTranslator {
   #releaseKeys() {
     return [...this.#keys.keys()].flatMap((code) => this.#keyUp(code));
   }
+}
+
+/** @param {Key} event of a password manager or an on-screen keyboard may name no key of a keyboard */
+function lacksCode({ code }) {
+  return !code || code === "Unidentified";
+}
+
+/** @param {Key} event */
+function isOnlyText(event) {
+  return lacksCode(event) && [...event.key].length === 1 && !event.ctrlKey && !event.metaKey;
+}
+
+/** @param {Key} event keys that type nothing, such as Enter, have their name as their code */
+function codeOf(event) {
+  return lacksCode(event) ? event.key.replace(/^[a-z]$/i, (letter) => `Key${letter.toUpperCase()}`) : event.code;
 }
 
 /** @param {Flags} event */

@@ -3,22 +3,23 @@ import { element } from "./dom.js";
 import { required } from "./elements.js";
 import { setUpInputMethod } from "./input-method.js";
 import { view } from "./ironrdp/text-field.js";
+import { chordsFor } from "./layouts.js";
 import { captureKeys, press, translator } from "./remote-keyboard.js";
 import { text } from "./texts.js";
-import { inOrder, releaseKeysInOrder, typeKey, typeText } from "./typing.js";
+import { inOrder, releaseKeysInOrder, restoreClipboard, typeKey, typeText } from "./typing.js";
 
-/** @type {Record<string, string[]>} */
+/** @type {Record<string, string[]>} with codes as in KeyboardEvent.code, or letters */
 const SPECIAL = {
   "Ctrl+Alt+Del": ["ControlLeft", "AltLeft", "Delete"],
   "Alt+Tab": ["AltLeft", "Tab"],
   "Alt+F4": ["AltLeft", "F4"],
-  "Ctrl+W": ["ControlLeft", "KeyW"],
-  "Ctrl+T": ["ControlLeft", "KeyT"],
-  "Ctrl+N": ["ControlLeft", "KeyN"],
+  ...Object.fromEntries([..."CVZWTN"].map((letter) => [`Ctrl+${letter}`, ["ControlLeft", letter.toLowerCase()]])),
   "Windows": ["MetaLeft"],
   "Esc": ["Escape"],
   "Tab": ["Tab"]
 };
+/** @type {Record<string, string>} */
+const ARROWS = { "←": "ArrowLeft", "↑": "ArrowUp", "↓": "ArrowDown", "→": "ArrowRight" };
 
 // What the field of the touch keyboard starts with, since Backspace in an empty field is not reported.
 const FILLER = " ".repeat(200);
@@ -29,9 +30,16 @@ export function setUpKeys(focusScreen) {
     const key = element("button", {}, name.replace("Ctrl", text("ctrlKey")).replace("Del", text("deleteKey")));
     key.addEventListener("click", () => {
       required("menu").hidePopover();
-      inOrder(() => press(codes));
+      restoreClipboard();
+      inOrder(() => press(codes.flatMap(inLayout)));
       focusScreen();
     });
+    return key;
+  }));
+  // The menu stays open for these, since one press is rarely enough.
+  required("arrow-keys").append(...Object.entries(ARROWS).map(([name, code]) => {
+    const key = element("button", {}, name);
+    key.addEventListener("click", () => inOrder(() => press([code])));
     return key;
   }));
   askBeforeKeysClose();
@@ -39,6 +47,12 @@ export function setUpKeys(focusScreen) {
   setUpTouchKeyboard();
   setUpInputMethod();
   captureKeys(view(), typeKey, releaseKeysInOrder);
+}
+
+/** @param {string} code or a letter, whose key depends on the host's layout */
+function inLayout(code) {
+  const { layout } = translator.settings;
+  return code.length > 1 ? [code] : (layout && chordsFor(layout, code)?.[0]) || [`Key${code.toUpperCase()}`];
 }
 
 function setUpMacKeys() {

@@ -39,28 +39,20 @@ export async function obtainSeat(opening) {
   opening.describe(answer);
   const { kind } = answer;
   const answered = performance.now();
-  const leave = () => answer.place && fetch("api/leave-queue", {
-    method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(answer), keepalive: true
-  });
-  addEventListener("pagehide", leave);
-  try {
-    while (answer.place) {
-      if (answer.position !== UNKNOWN_POSITION) {
-        showWait(answer, kind);
-      }
-      let attempts = 0;
-      // After an interruption no position is shown, and the gateway tells it at once.
-      answer = await insist(() =>
-        watchedCall("wait", attempts++ ? { ...answer, position: UNKNOWN_POSITION } : answer, PATIENCE));
-      if (!answer.place) {
-        showProgress(text("connecting"));
-      }
+  while (answer.place) {
+    if (answer.position !== UNKNOWN_POSITION) {
+      showWait(answer, kind);
     }
-    opening.assigned(answer);
-    return { ...answer, kind, queued: performance.now() - answered };
-  } finally {
-    removeEventListener("pagehide", leave);
+    let attempts = 0;
+    // After an interruption no position is shown, and the gateway tells it at once.
+    answer = await insist(() =>
+      watchedCall("wait", attempts++ ? { ...answer, position: UNKNOWN_POSITION } : answer, PATIENCE));
+    if (!answer.place) {
+      showProgress(text("connecting"));
+    }
   }
+  opening.assigned(answer);
+  return { ...answer, kind, queued: performance.now() - answered };
 }
 
 // The state of a launch, as soon as it is none of those that are passing, or when the time is up.

@@ -7,19 +7,26 @@ const UNUSED = 45_000;
 
 /** @type {Map<string, { version?: string }>} */
 const answers = new Map();
+/** @type {(() => void)[]} */
+const inputListeners = [];
 let lastInput = performance.now();
 
+// Before the RDP client loads, which keeps some events to itself.
+watchInput(globalThis);
 onInput(() => {
   lastInput = performance.now();
 });
 
-/**
- * Must be called before the RDP client loads, which keeps some events to itself.
- * @param {() => void} listener
- */
+/** @param {() => void} listener */
 export function onInput(listener) {
+  inputListeners.push(listener);
+}
+
+/** @param {Pick<EventTarget, "addEventListener">} source input there counts as use of this page */
+export function watchInput(source) {
   for (const type of ["keydown", "input", "pointerdown", "pointermove", "wheel"]) {
-    addEventListener(type, listener, { capture: true, passive: true });
+    source.addEventListener(type, () => inputListeners.forEach((listener) => listener()),
+      { capture: true, passive: true });
   }
 }
 

@@ -1,5 +1,5 @@
 // Requests to the session helper over one connection. Its tab_channel.py describes the protocol.
-import { Reader, fourBytes, join, twoBytes } from "./ironrdp/bytes.js";
+import { Reader, fourBytes, join, twoBytes } from "./bytes.js";
 import { TransferWindow } from "./transfer-window.js";
 
 /** @typedef {{ send(message: Uint8Array): void, onData(bytes: Uint8Array): void }} Channel */

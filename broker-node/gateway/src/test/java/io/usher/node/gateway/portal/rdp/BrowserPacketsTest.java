@@ -43,6 +43,10 @@ class BrowserPacketsTest {
                         .map(passed ->
                                 passed.getUnsignedShortLE(CORE + 8) + "x" + passed.getUnsignedShortLE(CORE + 10)))
                 .containsExactly("1280x704", "1280x720", "1280x720");
+
+        Buffer withPipeline = sent.setUnsignedShortLE(CORE + 144, 0x100);
+        assertThat(new ConnectionSequence(tiled, 1).pass(withPipeline).getUnsignedShortLE(CORE + 10))
+                .isEqualTo(720);
     }
 
     @Test

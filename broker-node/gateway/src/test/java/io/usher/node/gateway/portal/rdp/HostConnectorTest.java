@@ -41,7 +41,7 @@ class HostConnectorTest {
                         "ticket",
                         HostVerifier.pinned(new byte[32]),
                         new LogonData("vera", "", "", 0),
-                        Set.of(),
+                        ChannelRules.blocking(Set.of()),
                         Optional.empty()));
 
                 try (Socket connection = host.accept()) {

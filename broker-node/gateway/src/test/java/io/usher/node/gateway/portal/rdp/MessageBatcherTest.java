@@ -16,31 +16,29 @@ class MessageBatcherTest {
     private final MessageBatcher batcher = new MessageBatcher(tasks::add, message -> sent.add(message.toString()));
 
     @Test
-    void sendsOneMessageForEachTurnOfTheEventLoop() {
-        read(SLOW + "a", SLOW + "b");
+    void sendsTheStartOfEachTurnOfTheEventLoopAtOnceAndItsRestAsOneMessage() {
+        read(SLOW + "a", SLOW + "b", SLOW + "c", SLOW + "d");
         endTurn();
-        read(SLOW + "c");
-        endTurn();
-
-        assertThat(sent).containsExactly(SLOW + "a" + SLOW + "b", SLOW + "c");
+        read(SLOW + "e");
+        assertThat(sent).containsExactly(SLOW + "a", SLOW + "b", SLOW + "c" + SLOW + "d", SLOW + "e");
     }
 
     @Test
     void sendsAFullMessageAtOnceAndNeverAnEmptyOne() {
         String half = SLOW.repeat(MessageBatcher.FULL_BYTES / 2);
 
-        read(half, half, SLOW);
-        assertThat(sent).containsExactly(half + half);
+        read(SLOW, SLOW, half, half);
+        assertThat(sent).containsExactly(SLOW, SLOW, half + half);
 
         endTurn();
-        assertThat(sent).containsExactly(half + half, SLOW);
+        assertThat(sent).hasSize(3);
     }
 
     @Test
     void sendsThePartsOfAPictureOneByOneAndInOrder() {
-        read(SLOW, "begin", "bits");
+        read(SLOW, SLOW, SLOW, "begin", "bits");
 
-        assertThat(sent).containsExactly(SLOW, "begin", "bits");
+        assertThat(sent).containsExactly(SLOW, SLOW, SLOW, "begin", "bits");
     }
 
     private void read(String... records) {

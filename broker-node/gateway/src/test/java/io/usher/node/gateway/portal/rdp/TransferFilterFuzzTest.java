@@ -34,11 +34,11 @@ class TransferFilterFuzzTest extends FuzzTarget {
         Set<Transfer> blocked = Set.of(TRANSFERS.get(input.length % TRANSFERS.size()));
         Buffer whole;
         try {
-            whole = new TransferFilter(blocked).pass(Buffer.buffer(input));
+            whole = new TransferFilter(ChannelRules.blocking(blocked)).pass(Buffer.buffer(input));
         } catch (RelayException refused) {
             return false;
         }
-        TransferFilter split = new TransferFilter(blocked);
+        TransferFilter split = new TransferFilter(ChannelRules.blocking(blocked));
         Buffer half = Buffer.buffer(Arrays.copyOf(input, input.length / 2));
         Buffer rest = Buffer.buffer(Arrays.copyOfRange(input, half.length(), input.length));
         assertThat(Buffer.buffer().appendBuffer(split.pass(half)).appendBuffer(split.pass(rest)))

@@ -24,7 +24,7 @@ class TransferFilterTest {
                 Buffer.buffer().appendIntLE(type).appendIntLE(data.length()).appendString(data));
     }
 
-    private static Buffer chunk(int channel, int flags, Buffer message) {
+    static Buffer chunk(int channel, int flags, Buffer message) {
         Buffer packet = Buffer.buffer(new byte[] {3, 0, 0, 0, 2, (byte) 0xf0, (byte) 0x80, 0x64, 0, 1})
                 .appendUnsignedShort(channel)
                 .appendByte((byte) 0x70)
@@ -47,7 +47,7 @@ class TransferFilterTest {
 
     @Test
     void aClientThatBeginsAnewGetsAnotherEmptyListOfFormats() {
-        TransferFilter filter = new TransferFilter(Set.of(Transfer.TRANSFER_CLIPBOARD_TO_HOST));
+        TransferFilter filter = new TransferFilter(ChannelRules.blocking(Set.of(Transfer.TRANSFER_CLIPBOARD_TO_HOST)));
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThat(passes(filter, chunk(1004, WHOLE, 7, "capabilities"))).isTrue();
             assertThat(filter.pass(chunk(1004, WHOLE, 2, "text"))).isEqualTo(chunk(1004, WHOLE, 2, ""));
@@ -57,14 +57,14 @@ class TransferFilterTest {
 
     @Test
     void confirmationsOfSoundPassEvenWithinAClipboardMessage() {
-        TransferFilter closed = new TransferFilter(Set.of(Transfer.TRANSFER_CLIPBOARD_TO_HOST));
+        TransferFilter closed = new TransferFilter(ChannelRules.blocking(Set.of(Transfer.TRANSFER_CLIPBOARD_TO_HOST)));
         assertThat(passes(closed, chunk(1005, WHOLE, 5, ""))).isTrue();
         assertThat(passes(closed, chunk(1005, WHOLE, 6, ""))).isTrue();
         assertThat(passes(closed, chunk(1005, FIRST, 5, "")))
                 .as("data would follow")
                 .isFalse();
 
-        TransferFilter open = new TransferFilter(Set.of(Transfer.TRANSFER_CLIPBOARD_FROM_HOST));
+        TransferFilter open = new TransferFilter(ChannelRules.blocking(Set.of(Transfer.TRANSFER_CLIPBOARD_FROM_HOST)));
         assertThat(passes(open, chunk(1004, FIRST, 9, "a"))).isTrue();
         assertThat(passes(open, chunk(1005, WHOLE, 5, ""))).isTrue();
         assertThat(passes(open, chunk(1004, LAST, 0, "b"))).isTrue();
@@ -74,7 +74,8 @@ class TransferFilterTest {
     @CsvSource({"CLIPBOARD_TO_HOST, true", "FILES_TO_HOST, true", "CLIPBOARD_FROM_HOST, false", "FILES_FROM_HOST, false"
     })
     void aPrinterPassesIfDownloadsDoAndADriveNever(String blocked, boolean mayPrint) {
-        TransferFilter filter = new TransferFilter(Set.of(Transfer.valueOf("TRANSFER_" + blocked)));
+        TransferFilter filter =
+                new TransferFilter(ChannelRules.blocking(Set.of(Transfer.valueOf("TRANSFER_" + blocked))));
         int printer = 4;
         int drive = 8;
         Buffer completion = Buffer.buffer("rDCI").appendBytes(new byte[17]);
@@ -96,7 +97,7 @@ class TransferFilterTest {
         "TRANSFER_FILES_FROM_HOST,     '[2, 3, 4, 5, 7, 9]'"
     })
     void passesOnlyTheClipboardMessagesOfAllowedTransfers(Transfer blocked, String types) {
-        TransferFilter filter = new TransferFilter(Set.of(blocked));
+        TransferFilter filter = new TransferFilter(ChannelRules.blocking(Set.of(blocked)));
 
         IntStream passed = IntStream.range(0, 1 << 16).filter(type -> passes(filter, chunk(1004, WHOLE, type, "x")));
 
@@ -105,7 +106,7 @@ class TransferFilterTest {
 
     @Test
     void replacesTheFirstListOfFormatsByAnEmptyOneAndDropsTheOthers() {
-        TransferFilter filter = new TransferFilter(Set.of(Transfer.TRANSFER_CLIPBOARD_TO_HOST));
+        TransferFilter filter = new TransferFilter(ChannelRules.blocking(Set.of(Transfer.TRANSFER_CLIPBOARD_TO_HOST)));
 
         assertThat(filter.pass(chunk(1004, WHOLE, 2, "text"))).isEqualTo(chunk(1004, WHOLE, 2, ""));
         assertThat(filter.pass(chunk(1004, WHOLE, 2, "text")).length()).isZero();
@@ -113,7 +114,8 @@ class TransferFilterTest {
 
     @Test
     void passesLaterChunksOnlyAfterAnAllowedFirstOne() {
-        TransferFilter filter = new TransferFilter(Set.of(Transfer.TRANSFER_CLIPBOARD_FROM_HOST));
+        TransferFilter filter =
+                new TransferFilter(ChannelRules.blocking(Set.of(Transfer.TRANSFER_CLIPBOARD_FROM_HOST)));
 
         assertThat(passes(filter, chunk(1004, FIRST, 5, "allowed"))).isTrue();
         assertThat(passes(filter, chunk(1005, LAST, 4, "other channel"))).isFalse();
@@ -130,7 +132,8 @@ class TransferFilterTest {
         Buffer stream =
                 BrowserBytes.sequence().appendBuffer(chunk(1004, WHOLE, 4, "")).appendBuffer(KEY_PRESS);
         for (int cut = 0; cut <= stream.length(); cut++) {
-            TransferFilter filter = new TransferFilter(Set.of(Transfer.TRANSFER_CLIPBOARD_FROM_HOST));
+            TransferFilter filter =
+                    new TransferFilter(ChannelRules.blocking(Set.of(Transfer.TRANSFER_CLIPBOARD_FROM_HOST)));
 
             Buffer passed = filter.pass(stream.getBuffer(0, cut))
                     .appendBuffer(filter.pass(stream.getBuffer(cut, stream.length())));
@@ -151,7 +154,7 @@ class TransferFilterTest {
                 stream.setByte(random.nextInt(stream.length()), (byte) random.nextInt(random.nextBoolean() ? 32 : 256));
             }
             try {
-                new TransferFilter(Set.of(Transfer.TRANSFER_CLIPBOARD_TO_HOST)).pass(stream);
+                new TransferFilter(ChannelRules.blocking(Set.of(Transfer.TRANSFER_CLIPBOARD_TO_HOST))).pass(stream);
             } catch (RelayException e) {
                 assertThat(e.reason()).isEqualTo("protocol");
                 refused++;

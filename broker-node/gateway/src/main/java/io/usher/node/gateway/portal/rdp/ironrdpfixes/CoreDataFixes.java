@@ -10,6 +10,7 @@ public final class CoreDataFixes {
     private static final int HIGH_COLOUR_DEPTH = 140;
     private static final int EARLY_CAPABILITIES = 144;
     private static final int WANTS_32_BIT = 0x0002;
+    private static final int SUPPORTS_GRAPHICS_PIPELINE = 0x0100;
     private static final int TILE_SIDE = 64;
 
     private CoreDataFixes() {}
@@ -32,10 +33,13 @@ public final class CoreDataFixes {
     }
 
     /**
-     * Defect: since 0.10.7 xrdp drops the connection at a RemoteFX tile that reaches beyond the screen. Remove when no
-     * supported xrdp does, or the web client has the graphics pipeline, which is not affected.
+     * Defect: since 0.10.7 xrdp drops the connection at a RemoteFX tile that reaches beyond the screen. The graphics
+     * pipeline is not affected. Remove when no supported xrdp does.
      */
     public static void shrinkToWholeTiles(Buffer core) {
+        if ((core.getUnsignedShortLE(EARLY_CAPABILITIES) & SUPPORTS_GRAPHICS_PIPELINE) != 0) {
+            return;
+        }
         for (int side : new int[] {WIDTH, HEIGHT}) {
             core.setUnsignedShortLE(side, core.getUnsignedShortLE(side) / TILE_SIDE * TILE_SIDE);
         }

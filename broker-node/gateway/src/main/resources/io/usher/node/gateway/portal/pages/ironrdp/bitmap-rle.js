@@ -1,6 +1,6 @@
 // The two run-length encodings of bitmaps, for padded-bitmaps.js. Malformed data cause a RangeError.
 
-/** @typedef {import("./bytes.js").Reader} Reader */
+/** @typedef {import("../bytes.js").Reader} Reader */
 
 // Orders of interleaved RLE, numbered as in the low four bits of their longest form (MS-RDPBCGR 2.2.9.1.1.3.1.2.4).
 const [BACKGROUND_RUN, FOREGROUND_RUN, MASK, COLOR_RUN, COLOR_IMAGE] = [0, 1, 2, 3, 4];

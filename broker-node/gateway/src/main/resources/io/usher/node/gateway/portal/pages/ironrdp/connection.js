@@ -6,8 +6,8 @@ import { SessionHelper } from "../session-helper.js";
 import { nextSocket } from "../socket.js";
 import { play } from "../speaker.js";
 import { provideSocket } from "./client-socket.js";
+import { editConnectInitial } from "./connect-initial.js";
 import { backend, client, clipboardSetUp, decoder, heldInput, view } from "./element.js";
-import { requestHelperChannel } from "./helper-channel.js";
 import { HostStream } from "./host-stream.js";
 import { attachInput, detachInput, resetInput } from "./input.js";
 import { ironRdp } from "./library.js";
@@ -23,6 +23,7 @@ import { RemoteText } from "./remote-text.js";
  * @property {import("../files.js").Provider} files
  * @property {SessionHelper} helper
  * @property {RemoteText} text
+ * @property {import("../pipeline/pipeline.js").Pipeline} [pipeline]
  * @property {Promise<void>} painted
  * @property {Promise<void>} clipboardReady
  * @property {AbortSignal} ended
@@ -35,6 +36,7 @@ import { RemoteText } from "./remote-text.js";
  * @property {(connection: Connection) => void} onConnected
  * @property {Promise<string>} interruption
  * @property {() => boolean} [isReplaceable] see watchLiveness
+ * @property {typeof import("../graphics-choice.js").choosePipeline} [choosePipeline]
  */
 
 /** @type {object | undefined} the configuration of the connection that is on the screen */
@@ -60,7 +62,8 @@ class Files extends ironRdp.RdpFileTransferProvider {
  * @param {Request} request
  * @returns {Promise<string>} the reason
  */
-export async function showDesktop({ launch, keyboard, size, onConnected, interruption, isReplaceable = () => false }) {
+export async function showDesktop(request) {
+  const { launch, keyboard, size, onConnected, interruption, isReplaceable = () => false } = request;
   await clipboardSetUp;
   const end = new AbortController();
   const canvas = /** @type {HTMLCanvasElement} */ (view.shadowRoot?.querySelector("canvas"));
@@ -70,11 +73,10 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
   const { socket, opened, ended } = nextSocket(keyboard, onHost, isReplaceable);
   /** @param {Uint8Array<ArrayBuffer>} packet */
   const send = (packet) => socket.readyState === socket.OPEN && socket.send(packet);
-  let onClipboardReady = () => {};
-  /** @type {Promise<void>} */
-  const clipboardReady = new Promise((resolve) => onClipboardReady = resolve);
+  /** @type {PromiseWithResolvers<void>} */
+  const { promise: clipboardReady, resolve: onClipboardReady } = Promise.withResolvers();
   const stream = new HostStream({ send, play, onClipboardReady, canvas, decoder, text });
-  requestHelperChannel(socket);
+  const fallenBack = offerPipeline(socket, stream, connection, request);
   const malformed = provideSocket(socket, stream, end.signal);
   const config = configure(socket.url, launch, size, end.signal);
   // The client would find out by polling that its socket is open.
@@ -84,7 +86,8 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
     const helper = new SessionHelper(stream.helperChannel, end.signal);
     onConnected({ ...connection, painted, clipboardReady, helper });
   }));
-  const reason = await Promise.race([ended, running.catch(protocolError), malformed.then(protocolError), interruption]);
+  const reason = await Promise.race(
+    [ended, running.catch(protocolError), malformed.then(protocolError), fallenBack, interruption]);
   console.info("the connection has ended:", reason);
   // Before the shutdown, which would make an interrupted transfer look like a failed one.
   end.abort();
@@ -95,6 +98,22 @@ export async function showDesktop({ launch, keyboard, size, onConnected, interru
     socket.close();
   }
   return reason;
+}
+
+/**
+ * Uses the graphics pipeline if host and browser can. Resolves if it fails, so that the page connects with less.
+ * @param {WebSocket} socket
+ * @param {HostStream} stream
+ * @param {{ canvas: HTMLCanvasElement }} connection gets the pipeline
+ * @param {Request} request
+ * @returns {Promise<string>}
+ */
+function offerPipeline(socket, stream, connection, { choosePipeline }) {
+  return new Promise((resolve) => editConnectInitial(socket, () => {
+    const devices = choosePipeline?.(connection, socket, () => resolve("changed"));
+    Object.assign(connection, { pipeline: devices && stream.startPipeline(devices) });
+    return { usesPipeline: devices !== undefined, isLineSlow: devices?.isLineSlow };
+  }));
 }
 
 /**
@@ -114,7 +133,7 @@ function configure(url, launch, size, ended) {
   return client.configBuilder()
     .withUsername("user").withPassword("none").withDestination("host")
     .withProxyAddress(url).withAuthToken(launch).withDesktopSize(size)
-    // See helper-channel.js.
+    // See connect-initial.js.
     .withExtension(ironRdp.displayControl(true))
     .withExtension(ironRdp.enableCredssp(false)).withExtension(ironRdp.outboundMessageSizeLimit(32_768))
     .withExtension(ironRdp.printerName(PRINTER_NAME)).withExtension(ironRdp.printerDriverName(PRINTER_DRIVER))

@@ -1,10 +1,10 @@
 // The RDP client's element, of which a page has one.
 import { pause } from "../api.js";
 import { required } from "../elements.js";
+import { loadDecoder } from "../pipeline/remotefx.js";
 import { HeldInput } from "./held-input.js";
 import { ironRdp } from "./library.js";
 import { observeSessions } from "./remote-text.js";
-import { loadDecoder } from "./remotefx.js";
 
 // Enough for a browser without a permission for the clipboard, in which the element tries to read it instead.
 const CLIPBOARD_SET_UP = 300;
@@ -50,6 +50,11 @@ function createClient() {
   }));
   required("screen").append(view);
   return ready;
+}
+
+/** The element notices only those changes of its canvas's size that the client has made. */
+export function fitScreen() {
+  client.setScale("fit");
 }
 
 export function focusScreen() {

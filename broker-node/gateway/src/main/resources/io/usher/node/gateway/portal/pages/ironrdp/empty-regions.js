@@ -4,8 +4,9 @@
  * Defect: IronRDP turns it into one that ends before it begins, and panics.
  * Remove when clipping_rectangles in ironrdp-session's rfx.rs skips empty rectangles.
  */
-import { twoBytes } from "./bytes.js";
-import { TILE_SIDE, readRectangle, regions } from "./remotefx-message.js";
+import { Reader, twoBytes } from "../bytes.js";
+import { readCornerAndSize } from "../pipeline/rectangles.js";
+import { TILE_SIDE, regions } from "../pipeline/remotefx-message.js";
 
 /** The client moves a point beyond the screen to its last pixel. */
 const BEYOND_SCREEN = 0x4000;
@@ -26,7 +27,7 @@ export function ignoreEmptyRegions(message) {
 
 /** @param {Uint8Array} rectangle */
 function isEmpty(rectangle) {
-  const { width, height } = readRectangle(rectangle);
+  const { width, height } = readCornerAndSize(new Reader(rectangle));
   return width === 0 || height === 0;
 }
 
@@ -35,7 +36,7 @@ function isEmpty(rectangle) {
  * @param {Uint8Array} rectangle
  */
 function pixelInAnotherTile(rectangle) {
-  const { x, y } = readRectangle(rectangle);
+  const { x, y } = readCornerAndSize(new Reader(rectangle));
   const corner = x < TILE_SIDE && y < TILE_SIDE ? BEYOND_SCREEN : 0;
   return [corner, corner, 1, 1].flatMap(twoBytes);
 }

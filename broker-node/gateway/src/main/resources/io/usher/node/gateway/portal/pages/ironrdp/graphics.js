@@ -1,19 +1,20 @@
 /*
- * Decides whether an update is drawn by remotefx.js or by the RDP client.
+ * Decides whether an update is drawn by pipeline/remotefx.js or by the RDP client.
  *
  * The client repaints whole rows from its own copy of the screen, which lacks what remotefx.js has drawn. So it gets
  * the canvas back before it draws again, and a host that keeps mixing codecs is left to it.
  *
- * Defect: see remotefx.js.
- * Remove with it.
+ * Defect: IronRDP's decoder is too slow for a moving picture, and keys wait for it.
+ * Remove when IronRDP's own does as well in scripts/bench --tab.
  */
-import { Reader, fourBytes, join, twoBytes } from "./bytes.js";
+import { Reader, fourBytes, join, twoBytes } from "../bytes.js";
 import { ignoreEmptyRegions } from "./empty-regions.js";
 import { cropBitmaps } from "./padded-bitmaps.js";
-import { headersOf } from "./remotefx-message.js";
+import { headersOf, readFrame } from "../pipeline/remotefx-message.js";
 
 /** @typedef {import("./packets.js").Update} Update */
-/** @typedef {import("./remotefx-message.js").Rectangle & { depth: number, codec: number, data: Uint8Array }} Bits */
+/** @typedef {import("../pipeline/rectangles.js").Rectangle} Rectangle */
+/** @typedef {Rectangle & { depth: number, codec: number, data: Uint8Array }} Bits */
 
 export const BITMAP = 1;
 const SURFACE_COMMANDS = 4;
@@ -34,7 +35,7 @@ const MAX_HANDOVERS = 3;
 /** The picture of one connection. */
 export class Graphics {
   #canvas;
-  #acks;
+  #pacer;
   #decoder;
   #handovers = 0;
   #isClientStale = false;
@@ -46,12 +47,12 @@ export class Graphics {
 
   /**
    * @param {HTMLCanvasElement} canvas
-   * @param {import("./frame-acks.js").FrameAcks} acks
-   * @param {import("./remotefx.js").RemoteFxDecoder} [decoder]
+   * @param {import("../pipeline/frame-pacer.js").FramePacer} pacer
+   * @param {import("../pipeline/remotefx.js").RemoteFxDecoder} [decoder]
    */
-  constructor(canvas, acks, decoder) {
+  constructor(canvas, pacer, decoder) {
     this.#canvas = canvas;
-    this.#acks = acks;
+    this.#pacer = pacer;
     this.#decoder = decoder;
   }
 
@@ -87,7 +88,7 @@ export class Graphics {
         this.#markFrame(input.u16(), input.remaining > 0 ? input.u32() : 0);
       } else {
         const bits = readBits(input);
-        this.#acks.bitsArrived();
+        this.#pacer.bitsArrived();
         passed.push(...bits.codec === REMOTEFX ? this.#drawRemoteFx(bits) : this.#leaveToClient(asUpdate(bits)));
       }
     }
@@ -100,9 +101,9 @@ export class Graphics {
    */
   #markFrame(action, id) {
     if (action === FRAME_BEGIN) {
-      this.#acks.frameBegan();
+      this.#pacer.frameBegan();
     } else {
-      this.#acks.frameEnded(id);
+      this.#pacer.frameEnded(id);
     }
   }
 
@@ -113,7 +114,7 @@ export class Graphics {
     this.#headers = headers.length > 0 ? headers.slice() : this.#headers;
     if (this.#decoder && !this.#isClientBusy) {
       try {
-        this.#decoder.draw(frame, bits, this.#context);
+        this.#decoder.draw(readFrame(frame), bits, this.#context);
         this.#isClientStale = true;
         return [];
       } catch (error) {

@@ -1,11 +1,13 @@
 // Shows the host's packets to the workarounds that have to see them before the RDP client does.
-import { TPKT, littleEndian } from "./bytes.js";
-import { FrameAcks } from "./frame-acks.js";
+import { TPKT, littleEndian } from "../bytes.js";
+import { FramePacer } from "../pipeline/frame-pacer.js";
 import { BITMAP, Graphics } from "./graphics.js";
 import { HelperChannel } from "./helper-channel.js";
 import {
   ChannelWriter, IO_CHANNEL, PacketSplitter, UpdateAssembler, channelChunk, channelData, updatePackets
 } from "./packets.js";
+import { PipelineChannel, padDeactivateAll } from "./pipeline-channel.js";
+import { Share } from "./share.js";
 import { SoundChannel } from "./sound-channel.js";
 
 /** The clipboard's Monitor Ready PDU (MS-RDPECLIP 2.2.2.2). */
@@ -13,6 +15,7 @@ const MONITOR_READY = [1, 0, 0, 0, 0, 0, 0, 0];
 
 // The share headers: MS-RDPBCGR 2.2.8.1.1.1.
 const DEMAND_ACTIVE = 0x11;
+const DEACTIVATE_ALL = 0x16;
 const DATA = 0x17;
 const SHARE_ID = 6;
 const DATA_TYPE = 14;
@@ -27,7 +30,7 @@ const DATA_HEADER = 18;
  * @property {(samples: Int16Array, sampleRate: number) => void} play
  * @property {() => void} onClipboardReady
  * @property {HTMLCanvasElement} canvas
- * @property {import("./remotefx.js").RemoteFxDecoder} [decoder]
+ * @property {import("../pipeline/remotefx.js").RemoteFxDecoder} [decoder]
  * @property {import("./remote-text.js").RemoteText} [text]
  */
 
@@ -37,8 +40,11 @@ export class HostStream {
   #assembler = new UpdateAssembler();
   #writer;
   #sound;
-  #acks;
+  #share;
+  #pacer = new FramePacer((frame) => this.#share.acknowledge(frame));
   #graphics;
+  /** @type {PipelineChannel | undefined} */
+  #dynamic;
   #text;
   #onClipboardReady;
 
@@ -47,10 +53,16 @@ export class HostStream {
     this.#writer = new ChannelWriter(send);
     this.#sound = new SoundChannel(this.#writer, play);
     this.helperChannel = new HelperChannel(this.#writer);
-    this.#acks = new FrameAcks(this.#writer);
-    this.#graphics = new Graphics(canvas, this.#acks, decoder);
+    this.#share = new Share(this.#writer);
+    this.#graphics = new Graphics(canvas, this.#pacer, decoder);
     this.#text = text;
     this.#onClipboardReady = onClipboardReady;
+  }
+
+  /** @param {Omit<import("../pipeline/pipeline.js").Devices, "refresh">} devices */
+  startPipeline(devices) {
+    this.#dynamic = new PipelineChannel(this.#writer, { ...devices, refresh: (area) => this.#share.refresh(area) });
+    return this.#dynamic.pipeline;
   }
 
   /**
@@ -69,6 +81,7 @@ export class HostStream {
   /** Leaves the canvas to the next connection. */
   stopDrawing() {
     this.#graphics.stop();
+    this.#dynamic?.pipeline.stop();
   }
 
   /** @param {import("./packets.js").Update} update */
@@ -83,14 +96,17 @@ export class HostStream {
     if (sent?.channel === IO_CHANNEL) {
       const { data } = sent;
       if (littleEndian(data, 2) === DEMAND_ACTIVE) {
-        this.#acks.activate(data.slice(SHARE_ID, SHARE_ID + 4));
+        this.#share.id = data.slice(SHARE_ID, SHARE_ID + 4);
+        this.#pacer.forgetFrames();
         this.#text?.activate(data);
+      } else if (littleEndian(data, 2) === DEACTIVATE_ALL) {
+        return [padDeactivateAll(packet, data)];
       } else if (littleEndian(data, 2) === DATA && data[DATA_TYPE] === FONT_MAP) {
         this.#graphics.clientWillStart();
       } else if (littleEndian(data, 2) === DATA && data[DATA_TYPE] === UPDATE && data[DATA_HEADER] === BITMAP) {
         return this.#onUpdate({ code: BITMAP, data: data.subarray(DATA_HEADER) });
       }
-    } else if (this.helperChannel.take(packet) || this.#sound.take(packet)) {
+    } else if (this.#dynamic?.take(packet) || this.helperChannel.take(packet) || this.#sound.take(packet)) {
       return [];
     } else if (isMonitorReady(packet)) {
       this.#onClipboardReady();

@@ -30,6 +30,7 @@ import "../rdp/iron-remote-desktop.js";
  * @property {(config: object) => Promise<{ run(): Promise<unknown> }>} connect
  * @property {(provider: object) => import("../files.js").Provider} enableFileTransfer
  * @property {(isOn: boolean) => void} setEnableAutoClipboard
+ * @property {(scale: string) => void} setScale
  * @property {(isVisible: boolean) => void} setVisibility
  * @property {() => void} shutdown
  */

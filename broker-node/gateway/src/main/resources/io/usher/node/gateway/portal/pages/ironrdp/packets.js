@@ -1,5 +1,5 @@
 // The framing of the host's stream: packets, MCS data, and the updates on the fast path (MS-RDPBCGR 2.2.9.1).
-import { Reader, TPKT, bigEndian, join, twoBytes } from "./bytes.js";
+import { Reader, TPKT, bigEndian, fourBytes, join, twoBytes } from "../bytes.js";
 
 /** @typedef {{ code: number, data: Uint8Array }} Update */
 
@@ -8,7 +8,7 @@ const HEADER = 4;
 const LONG_LENGTH = 0x8000;
 
 /** Where MCS begins, behind TPKT and X.224. */
-const MCS = 7;
+export const MCS = 7;
 const ATTACH_USER_CONFIRM = 0x2e;
 const SEND_DATA_REQUEST = 0x64;
 const SEND_DATA_INDICATION = 0x68;
@@ -16,6 +16,10 @@ const SEND_DATA_INDICATION = 0x68;
 const FIRST_USER = 1001;
 export const IO_CHANNEL = 1003;
 const CHUNK_HEADER = 8;
+const CHUNK_BYTES = 1600;
+export const [FIRST_CHUNK, LAST_CHUNK] = [1, 2];
+/** Within the gateway's limit for a message. */
+const CHUNKS_AT_ONCE = 32;
 
 const [SINGLE, LAST, FIRST, NEXT] = [0, 1, 2, 3];
 const HAS_COMPRESSION_FLAGS = 0x80;
@@ -146,7 +150,24 @@ export class ChannelWriter {
    * @param {ArrayLike<number>} data
    */
   write(channel, data) {
-    this.writeAll(channel, [data]);
+    this.#writeAll(channel, [data]);
+  }
+
+  /**
+   * @param {number} channel a static virtual one
+   * @param {Uint8Array[]} messages
+   */
+  writeMessages(channel, messages) {
+    const chunks = [];
+    for (const message of messages) {
+      for (let at = 0; at < message.length; at += CHUNK_BYTES) {
+        const flags = (at === 0 ? FIRST_CHUNK : 0) | (at + CHUNK_BYTES >= message.length ? LAST_CHUNK : 0);
+        chunks.push(join([fourBytes(message.length), fourBytes(flags), message.subarray(at, at + CHUNK_BYTES)]));
+      }
+    }
+    while (chunks.length > 0) {
+      this.#writeAll(channel, chunks.splice(0, CHUNKS_AT_ONCE));
+    }
   }
 
   /**
@@ -154,7 +175,7 @@ export class ChannelWriter {
    * @param {number} channel
    * @param {ArrayLike<number>[]} packets their data, with at most 64 KiB in all
    */
-  writeAll(channel, packets) {
+  #writeAll(channel, packets) {
     const word = (/** @type {number} */ value) => twoBytes(value).reverse();
     this.#send(join(packets.flatMap((data) => {
       const request = [SEND_DATA_REQUEST, ...word(this.user - FIRST_USER), ...word(channel), 0x70,

@@ -6,7 +6,7 @@
  * Remove, with bitmap-rle.js, when a release has IronRDP's pull request 1486, and its rle.rs takes such a run.
  */
 import { decodeInterleaved, decodePlane } from "./bitmap-rle.js";
-import { Reader, join, twoBytes } from "./bytes.js";
+import { Reader, join, twoBytes } from "../bytes.js";
 import { MAX_UPDATE_BYTES } from "./packets.js";
 
 const COMPRESSED = 0x0001;

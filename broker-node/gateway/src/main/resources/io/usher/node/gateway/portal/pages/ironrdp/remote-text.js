@@ -5,7 +5,7 @@
  * it has pasted from it. So this reads the clipboard channel (MS-RDPECLIP) beside the client.
  * Remove when it has such a call, and host-kind.js can go.
  */
-import { littleEndian } from "./bytes.js";
+import { littleEndian } from "../bytes.js";
 import { HelperClipboard } from "./helper-clipboard.js";
 import { hostKind } from "./host-kind.js";
 import { channelChunk } from "./packets.js";

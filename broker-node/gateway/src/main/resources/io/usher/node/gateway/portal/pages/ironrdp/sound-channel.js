@@ -5,11 +5,9 @@
  * so the page gives it one and takes the channel out of the host's stream.
  * Remove when its web client has a backend for rdpsnd.
  */
-import { join, littleEndian, twoBytes } from "./bytes.js";
-import { channelChunk } from "./packets.js";
+import { join, littleEndian, twoBytes } from "../bytes.js";
+import { FIRST_CHUNK, LAST_CHUNK, channelChunk } from "./packets.js";
 
-const FIRST_CHUNK = 1;
-const LAST_CHUNK = 2;
 /** A message has its length in 16 bits. */
 const MAX_MESSAGE = 0x10010;
 
@@ -103,8 +101,6 @@ export class SoundChannel {
    * @param {number[]} body
    */
   #answer(type, body) {
-    const message = [type, 0, ...twoBytes(body.length), ...body];
-    const chunk = [...twoBytes(message.length), 0, 0, FIRST_CHUNK | LAST_CHUNK, 0, 0, 0, ...message];
-    this.#writer.write(this.#channel, chunk);
+    this.#writer.writeMessages(this.#channel, [Uint8Array.of(type, 0, ...twoBytes(body.length), ...body)]);
   }
 }

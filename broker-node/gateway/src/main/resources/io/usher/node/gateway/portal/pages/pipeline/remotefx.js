@@ -1,23 +1,24 @@
 /*
- * Draws RemoteFX frames with the tile decoder that the build compiles from src/main/assemblyscript. It keeps no copy of
- * the screen, so its memory is the same for any input.
- *
- * Defect: IronRDP's decoder is too slow for a moving picture, and keys wait for it.
- * Remove when IronRDP's own does as well in scripts/bench --tab.
+ * Draws classic and progressive RemoteFX with the tile decoder that the build compiles from src/main/assemblyscript.
+ * That keeps no copy of the screen, so its memory is the same for any input.
  */
-import { TILE_SIDE, readFrame } from "./remotefx-message.js";
+import { TILE_SIDE } from "./remotefx-message.js";
 
+/** @typedef {import("./remotefx-message.js").Frame} Frame */
 /** @typedef {import("./remotefx-message.js").Tile} Tile */
+/** @typedef {Map<number, Uint8Array>} Coefficients of the latest tile in each place of a surface */
+/** @typedef {"INPUT" | "QUANTIZATION" | "PLANES" | "EARLIER" | "STRIP" | "STRIP_WIDTH"} Constant */
 /**
- * @typedef {Record<"INPUT" | "QUANTIZATION" | "STRIP" | "STRIP_WIDTH", WebAssembly.Global<"i32">> & {
+ * @typedef {Record<Constant, WebAssembly.Global<"i32">> & {
  *   memory: WebAssembly.Memory,
- *   decodeComponent(component: number, length: number, isRlgr3: boolean): void,
- *   writeTile(left: number): void
+ *   decodeComponent(component: number, length: number, isRlgr3: boolean, isExtrapolated: boolean): void,
+ *   addEarlier(): void,
+ *   writeTile(left: number, isExtrapolated: boolean): void
  * }} Exports
  */
 
-/** What a region without rectangles means. */
-const WHOLE_SCREEN = [{ x: 0, y: 0, width: 0xffff, height: 0xffff }];
+/** Three components of 16 bits. */
+const COEFFICIENT_BYTES = 6 * TILE_SIDE * TILE_SIDE;
 
 /** Resolves with nothing in a browser without WebAssembly SIMD. */
 export async function loadDecoder() {
@@ -34,31 +35,39 @@ export class RemoteFxDecoder {
   #wasm;
   #input;
   #quantization;
+  #planes;
+  #earlier;
   #strip;
 
   /** @param {WebAssembly.Instance} instance */
   constructor({ exports }) {
     this.#wasm = /** @type {Exports} */ (exports);
-    const { memory: { buffer }, INPUT, QUANTIZATION, STRIP, STRIP_WIDTH } = this.#wasm;
+    const { memory: { buffer }, INPUT, QUANTIZATION, PLANES, EARLIER, STRIP, STRIP_WIDTH } = this.#wasm;
     this.#input = new Uint8Array(buffer, INPUT.value);
     this.#quantization = new Uint8Array(buffer, QUANTIZATION.value);
+    this.#planes = new Uint8Array(buffer, PLANES.value, COEFFICIENT_BYTES);
+    this.#earlier = new Uint8Array(buffer, EARLIER.value, COEFFICIENT_BYTES);
     const width = STRIP_WIDTH.value;
     this.#strip = new ImageData(new Uint8ClampedArray(buffer, STRIP.value, 4 * width * TILE_SIDE), width);
   }
 
   /**
-   * @param {Uint8Array} message one frame without the codec's headers
+   * @param {Frame} frame
    * @param {{ x: number, y: number }} origin of the frame on the canvas
-   * @param {CanvasRenderingContext2D} context
-   * @throws {RangeError} if the message is malformed, before anything is drawn
+   * @param {CanvasImageData} context
+   * @param {Coefficients} [kept] for a codec that has difference tiles
    */
-  draw(message, origin, context) {
-    const { region, tiles, isRlgr3 } = readFrame(message);
-    for (const run of adjacentTiles(tiles, this.#strip.width)) {
+  draw(frame, origin, context, kept) {
+    for (const run of adjacentTiles(frame.tiles, this.#strip.width)) {
       const { x, y } = run[0];
-      run.forEach((tile) => this.#decode(tile, isRlgr3, tile.x - x));
-      // What a tile holds outside the region is undefined.
-      for (const rectangle of region.length > 0 ? region : WHOLE_SCREEN) {
+      for (const tile of run) {
+        this.#decode(tile, frame);
+        if (kept) {
+          this.#keep(tile, kept);
+        }
+        this.#wasm.writeTile(tile.x - x, frame.isExtrapolated);
+      }
+      for (const rectangle of frame.region) {
         const [left, top] = [Math.max(rectangle.x - x, 0), Math.max(rectangle.y - y, 0)];
         const width = Math.min(rectangle.x + rectangle.width - x, run.length * TILE_SIDE) - left;
         const height = Math.min(rectangle.y + rectangle.height - y, TILE_SIDE) - top;
@@ -69,18 +78,25 @@ export class RemoteFxDecoder {
     }
   }
 
-  /**
-   * @param {Tile} tile
-   * @param {boolean} isRlgr3
-   * @param {number} left where it goes in the strip
-   */
-  #decode({ components }, isRlgr3, left) {
+  /** @type {(tile: Tile, frame: Frame) => void} */
+  #decode({ components }, { isRlgr3, isExtrapolated }) {
     components.forEach(({ data, quantization }, component) => {
       this.#input.set(data);
       this.#quantization.set(quantization);
-      this.#wasm.decodeComponent(component, data.length, isRlgr3);
+      this.#wasm.decodeComponent(component, data.length, isRlgr3, isExtrapolated);
     });
-    this.#wasm.writeTile(left);
+  }
+
+  /** @type {(tile: Tile, kept: Coefficients) => void} */
+  #keep({ x, y, isDifference }, kept) {
+    const place = y << 16 | x;
+    const coefficients = kept.get(place) ?? new Uint8Array(COEFFICIENT_BYTES);
+    if (isDifference) {
+      this.#earlier.set(coefficients);
+      this.#wasm.addEarlier();
+    }
+    coefficients.set(this.#planes);
+    kept.set(place, coefficients);
   }
 }
 

@@ -22,6 +22,18 @@ export function join(parts) {
   return whole;
 }
 
+/**
+ * Refuses what a host must not send.
+ * @param {boolean} holds
+ * @param {string} expected
+ * @returns {asserts holds}
+ */
+export function expect(holds, expected) {
+  if (!holds) {
+    throw new RangeError(`expected ${expected}`);
+  }
+}
+
 /** Reads little-endian fields one after the other, and throws a RangeError beyond the end. */
 export class Reader {
   #bytes;

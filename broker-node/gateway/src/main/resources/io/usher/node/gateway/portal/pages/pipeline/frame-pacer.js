@@ -1,12 +1,7 @@
 /*
- * Acknowledges frames (MS-RDPRFX 2.2.3.1) no faster than the line carries them.
- *
- * Defect: IronRDP acknowledges each frame at once. The host then keeps several frames queued before a slow line, and
- * the echo of a key waits behind all of them.
- * Remove when IronRDP paces its acknowledgements, and graphics.js is gone.
+ * Acknowledges frames no faster than the line carries them. Otherwise the host would keep several frames queued before
+ * a slow line, and the echo of a key would wait behind all of them.
  */
-import { fourBytes, twoBytes } from "./bytes.js";
-import { IO_CHANNEL } from "./packets.js";
 
 /** A frame was queued if the page was idle before it for less than this share of the time that it took. */
 const QUEUED = 0.1;
@@ -17,15 +12,8 @@ const MAX_INTERVAL = 1_000;
 /** A host that sends more does not wait for acknowledgements. */
 const MAX_WAITING = 8;
 
-const DATA = 0x17;
-const FRAME_ACKNOWLEDGE = 0x38;
-const PDU_LENGTH = 22;
-const LOW_PRIORITY = 1;
-
-export class FrameAcks {
-  #writer;
-  /** @type {Iterable<number>} */
-  #shareId = [0, 0, 0, 0];
+export class FramePacer {
+  #acknowledge;
   /** @type {number[]} */
   #waiting = [];
   #began = 0;
@@ -35,30 +23,28 @@ export class FrameAcks {
   #interval = 0;
   #timer = 0;
 
-  /** @param {import("./packets.js").ChannelWriter} writer */
-  constructor(writer) {
-    this.#writer = writer;
+  /** @param {(id: number) => void} acknowledge */
+  constructor(acknowledge) {
+    this.#acknowledge = acknowledge;
   }
 
-  /** @param {Uint8Array} shareId of the host's Demand Active, after which earlier frames no longer count */
-  activate(shareId) {
-    this.#shareId = shareId;
+  forgetFrames() {
     this.#waiting = [];
   }
 
-  frameBegan() {
-    this.#began = this.#arrived = performance.now();
+  frameBegan(time = performance.now()) {
+    this.#began = this.#arrived = time;
   }
 
   /** Called before drawing, during which the line can carry the next frame. */
-  bitsArrived() {
-    this.#arrived = performance.now();
+  bitsArrived(time = performance.now()) {
+    this.#arrived = time;
   }
 
   /** @param {number} id */
-  frameEnded(id) {
+  frameEnded(id, time = performance.now()) {
     const idle = this.#began - this.#ended;
-    this.#ended = performance.now();
+    this.#ended = time;
     const busy = this.#ended - this.#began;
     this.#interval = Math.min(idle < QUEUED * busy ? DRAIN * busy : this.#arrived - this.#began, MAX_INTERVAL);
     this.#waiting.push(id);
@@ -75,8 +61,7 @@ export class FrameAcks {
       }
       const [id] = this.#waiting.splice(0, 1);
       this.#sent = performance.now();
-      this.#writer.write(IO_CHANNEL, [...[PDU_LENGTH, DATA, this.#writer.user].flatMap(twoBytes), ...this.#shareId,
-        0, LOW_PRIORITY, ...twoBytes(8), FRAME_ACKNOWLEDGE, 0, 0, 0, ...fourBytes(id)]);
+      this.#acknowledge(id);
     }
   }
 }
