@@ -41,6 +41,14 @@ mount_own_tmp() {
   mkdir -m 1777 /tmp/.X11-unix /tmp/.ICE-unix
 }
 
+# DIRECTORY/systems lists root file systems whose programs a host has in place of this machine's.
+overlay_systems() {
+  local folder
+  for folder in /usr /etc/X11; do
+    mount -t overlay -o "lowerdir=$(sed "s|\$|$folder:|" "$directory/systems" | tr -d '\n')$folder" overlay "$folder"
+  done
+}
+
 start_session_host() {
   local file
   # The machine's own account files stay as they are: these are copies with the lab's users in them.
@@ -147,6 +155,7 @@ if [[ "$role" == *server ]]; then
   become_server
 fi
 mount -t proc proc /proc
+[[ ! -f "$directory/systems" ]] || overlay_systems
 mount_own_tmp
 ip link set lo up
 if [[ "$role" == host ]]; then

@@ -1,6 +1,7 @@
 package io.usher.it.desktops;
 
 import io.usher.node.agent.logon.PamRule;
+import io.usher.node.command.setup.XrdpCodecFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,9 +18,13 @@ final class HostFiles {
     private static final List<String> ACCOUNT_FILES = List.of("passwd", "group", "shadow", "gshadow");
 
     private final Path directory;
+    private final int sessionPort;
+    private final String colour;
 
-    private HostFiles(Path directory) {
+    private HostFiles(Path directory, int sessionPort, String colour) {
         this.directory = directory;
+        this.sessionPort = sessionPort;
+        this.colour = colour;
     }
 
     /**
@@ -29,7 +34,7 @@ final class HostFiles {
      * @param colour background of its desktops
      */
     static HostFiles create(Path directory, List<LabUser> users, int sessionPort, String colour) {
-        HostFiles files = new HostFiles(directory);
+        HostFiles files = new HostFiles(directory, sessionPort, colour);
         try {
             // Users pass through these folders to their homes, and can read nothing else.
             for (Path open : List.of(directory, directory.resolve("home"))) {
@@ -52,11 +57,38 @@ final class HostFiles {
                     "--dereference",
                     "/etc/pam.d",
                     files.etc("pam.d").toString()));
-            files.configure(sessionPort, colour);
+            files.configure();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the files of a host into " + directory, e);
         }
         return files;
+    }
+
+    /**
+     * Lays the programs of other systems over this machine's, and starts again from the settings of their xrdp.
+     *
+     * @param roots the uppermost last
+     */
+    void useSystems(List<Path> roots) {
+        try {
+            for (Path root : roots) {
+                LabCommand.run(List.of(
+                        "cp", "--archive", root + "/etc/xrdp/.", etc("xrdp").toString()));
+            }
+            Files.write(
+                    directory.resolve("systems"),
+                    roots.reversed().stream().map(Path::toString).toList());
+            configure();
+            Path codecs = etc("xrdp").resolve("gfx.toml");
+            if (Files.exists(codecs)) {
+                Files.writeString(codecs, XrdpCodecFile.tuned(Files.readString(codecs)));
+            }
+            // Since 0.10.2, xrdp does not read its key as root.
+            Path groups = etc("group");
+            Files.writeString(groups, Files.readString(groups).replaceFirst("(?m)^(ssl-cert:.*:).*", "$1xrdp"));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the files of a host into " + directory, e);
+        }
     }
 
     /** Has xrdp take one-time passwords, as after {@code usher host join}. */
@@ -151,7 +183,7 @@ final class HostFiles {
                 """.formatted(colour));
     }
 
-    private void configure(int sessionPort, String colour) throws IOException {
+    private void configure() throws IOException {
         Path xrdp = etc("xrdp").resolve("xrdp.ini");
         List<String> lines;
         try (Stream<String> before = Files.lines(xrdp)) {

@@ -49,7 +49,10 @@ class TabBenchmark {
         DesktopSite site = new DesktopSite(Installation.ofThisBuild().home(), cluster.endpoints());
         DesktopPortals portals = test.keep(new DesktopPortals(site, test.folder()));
         site.publish();
-        DesktopHost host = lab.addHost("h1", files -> {
+        DesktopHost host = lab.addPlainHost("h1", files -> {
+            chooseXrdp(files, System.getProperty("usher.xrdp", ""));
+            files.takeOneTimePasswords(lab.sourceTree());
+            files.useSessionHelper();
             files.set("sesman.ini", "MaxSessions", "53");
             // Adds the session helper's channel, as usher host setup does.
             files.set("xrdp.ini", "cliprdr", "true\nusher=true");
@@ -59,6 +62,21 @@ class TabBenchmark {
         portals.reach(host);
         site.furnishPortal(ALICE);
         return new Stage(cluster, host, portals);
+    }
+
+    /** @param release trixie or trixie-backports; empty for the xrdp of this machine */
+    private void chooseXrdp(HostFiles files, String release) {
+        if (release.isEmpty()) {
+            return;
+        }
+        Path debian = InstalledMachines.root("trixie");
+        Path backport = test.folder().resolve("backport").toAbsolutePath();
+        String unpack = """
+                cd "$0/var/cache/apt/archives"
+                for package in *xrdp_*bpo*.deb libopenh264-*.deb; do dpkg-deb --extract "$package" "$1"; done
+                """;
+        LabCommand.run(List.of("bash", "-ec", unpack, debian.toString(), backport.toString()));
+        files.useSystems(release.equals("trixie") ? List.of(debian) : List.of(debian, backport));
     }
 
     /** The property has the numbers of desktops: {@code -Dusher.desktops=1,10,50}. */
