@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { newPage, withBrowser } from "./browser.mjs";
-import { awaitTerminal, chooseLayout, keepEvidence, open, run, signIn, usher } from "./installed-site.mjs";
+import { awaitTerminal, keepEvidence, open, run, signIn, switchLayout, usher } from "./installed-site.mjs";
 
 const [authority, addressOfName] = process.argv.slice(2);
 const pages = [];
@@ -53,7 +53,7 @@ const steps = {
   },
   // One step, so that no tab waits for another before it types.
   async changeLayoutAndType(page, text) {
-    await chooseLayout(page, "en-US");
+    await switchLayout(page);
     await steps.awaitReconnect(page);
     await steps.typeAndSave(page, text);
   },

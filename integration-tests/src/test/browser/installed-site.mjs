@@ -83,8 +83,11 @@ export async function awaitScreen(page) {
   await page.locator("#curtain").waitFor({ state: "hidden" });
 }
 
-// Makes the page connect again.
-export const chooseLayout = (page, tag) => page.locator("#keyboard").selectOption(tag, { force: true });
+// Makes the page connect again, with a keyboard layout that has the same letters. A second call undoes it.
+export async function switchLayout(page) {
+  const choice = page.locator("#keyboard");
+  await choice.selectOption(await choice.inputValue() === "en-US" ? "en-GB" : "en-US", { force: true });
+}
 
 export const awaitTerminal = (page) => page.waitForFunction(showsMaximizedTerminal, null, { polling: 250 });
 

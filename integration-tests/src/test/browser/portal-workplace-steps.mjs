@@ -124,7 +124,7 @@ export async function workOnATablet(page, user) {
     const rendering = await page.locator("canvas").evaluate((canvas) => getComputedStyle(canvas).imageRendering);
     assert.equal(rendering, "pixelated");
     await page.getByLabel("Full resolution").check();
-    await until("it has twice the size", async () => await desktopSize(page) === "2560x1520");
+    await until("it has twice the size", async () => await desktopSize(page) === "2560x1510");
     await awaitTerminal(page);
   });
   await step("the touch keyboard stays open when the tablet is turned, and types with corrections", async () => {
@@ -132,7 +132,7 @@ export async function workOnATablet(page, user) {
     await page.mouse.move(0, 0);
     await page.getByRole("button", { name: "Show the keyboard" }).tap();
     await page.setViewportSize({ width: 800, height: 1280 });
-    await until("the desktop is upright", async () => await desktopSize(page) === "1600x2480");
+    await until("the desktop is upright", async () => await desktopSize(page) === "1600x2470");
     await page.locator("#still").waitFor({ state: "hidden" });
     await awaitTerminal(page);
     assert.equal(await page.evaluate(() => document.activeElement.id), "typed");

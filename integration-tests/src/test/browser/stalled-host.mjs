@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { setTimeout as pause } from "node:timers/promises";
-import { awaitTerminal, chooseLayout, inSession, onHost, open, signIn, usher, withPage } from "./installed-site.mjs";
+import { awaitTerminal, inSession, onHost, open, signIn, switchLayout, usher, withPage } from "./installed-site.mjs";
 
 const [portal, user, password, freezer] = process.argv.slice(2);
 
@@ -44,9 +44,9 @@ await withPage(async (page) => {
   await Promise.all([typeFor(page, 30), notice.waitFor()]);
   await page.screenshot({ path: "target/pictures/tab-host-cut-off.png" });
   // Another layout needs a new connection, which the host would refuse.
-  await chooseLayout(page, "en-US");
+  await switchLayout(page);
   await typeFor(page, 30);
-  await chooseLayout(page, "en-GB");
+  await switchLayout(page);
   await awaitTyped();
   await onHost(`ip rule delete ${TO_BROKERS}`);
   await notice.waitFor({ state: "hidden" });
