@@ -11,11 +11,12 @@ import { slowLine } from "./slow-line.mjs";
 import { timeTransfers } from "./transfer-speed.mjs";
 
 const [ROUNDS, KEYS, WATCHED_SECONDS] = [3, 8, 3];
+// Release e6b79fcb needs multiples of 64 on xrdp 0.10.8.
 const CASES = [
-  { name: "loopback", size: [1280, 720], withText: true, megabytes: 40 },
-  { name: "20 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 20, roundTrip: 40 }, withText: true, megabytes: 15 },
-  { name: "5 Mbit/s, 40 ms", size: [1280, 720], line: { megabits: 5, roundTrip: 40 }, withText: true },
-  { name: "loopback, full HD", size: [1920, 1080] }];
+  { name: "loopback", size: [1280, 704], withText: true, megabytes: 40 },
+  { name: "20 Mbit/s, 40 ms", size: [1280, 704], line: { megabits: 20, roundTrip: 40 }, withText: true, megabytes: 15 },
+  { name: "5 Mbit/s, 40 ms", size: [1280, 704], line: { megabits: 5, roundTrip: 40 }, withText: true },
+  { name: "loopback, full HD", size: [1920, 1088] }];
 const TOOLBAR = 40;
 // Rows of the desktop, as left, top and width.
 const [PROMPT, MOVING] = [[70, 176, 560], [70, 427, 400]];
@@ -155,9 +156,10 @@ function report(line, results) {
   for (const figure of Object.keys(results[0][0])) {
     const [own, other] = results.map((rounds) => rounds.map((round) => round[figure]));
     const digits = figure.includes("MB/s") ? 2 : /Mbit|a frame/.test(figure) ? 1 : 0;
-    const beside = other &&
-      `; beside ${spread(other, digits)}; ratio ${spread(own.map((one, at) => one / other[at]), 2)}`;
-    console.log(`${line}, ${figure}: ${spread(own, digits)}${beside ?? ""}`);
+    const beside = other?.[0] === undefined
+      ? ""
+      : `; beside ${spread(other, digits)}; ratio ${spread(own.map((one, at) => one / other[at]), 2)}`;
+    console.log(`${line}, ${figure}: ${spread(own, digits)}${beside}`);
   }
 }
 
@@ -186,7 +188,9 @@ try {
     const results = ports.map(() => []);
     for (let round = 0; round < ROUNDS; round++) {
       for (const [gateway, port] of ports.entries()) {
-        results[gateway].push(await measure(page, port, site.gateways[gateway].pid, terms));
+        // Release e6b79fcb cannot upload to this build's host with xrdp 0.10.8.
+        const megabytes = gateway === 0 && terms.megabytes;
+        results[gateway].push(await measure(page, port, site.gateways[gateway].pid, { ...terms, megabytes }));
       }
     }
     report(name, results);

@@ -15,7 +15,7 @@ export async function slowLine(port, { megabits, roundTrip }) {
     function later(bytes, action) {
       direction.freeAt = Math.max(direction.freeAt, performance.now()) + bytes * 8 / megabits / 1_000;
       const due = Math.max(direction.freeAt, opensAt) + roundTrip / 2;
-      last = last.then(() => due > performance.now() && pause(due - performance.now())).then(action);
+      last = last.then(() => due > performance.now() && pause(Math.max(0, due - performance.now()))).then(action);
     }
     from.on("data", (bytes) => {
       for (let at = 0; at < bytes.length; at += PIECE) {
