@@ -52,6 +52,8 @@ await withPage(async (page) => {
   await onHost('pkill -u "$1" -x xfce4-session', user);
   await page.goto(portal);
   await awaitHealth();
+  // The tile may still lead to the session that has ended.
+  await page.reload();
   await page.setViewportSize({ width: 1100, height: 660 + TOOLBAR });
   await open(page, "Desktop");
   await expectSize(page, 1100, 660);
