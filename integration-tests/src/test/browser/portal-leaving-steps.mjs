@@ -12,7 +12,8 @@ const signInsOfAlice = async () => ((await usher("sign-in", "list", "--user=alic
 /** @param {Page} page whose connection has ended */
 export async function assertErased(page) {
   const hasPicture = await page.locator("canvas").evaluate((/** @type {HTMLCanvasElement} */ canvas) =>
-    canvas.getContext("2d")?.getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean));
+    canvas.getContext("2d")?.getImageData(0, 0, canvas.width, canvas.height).data
+      .some((value, at) => value > 0 && at % 4 < 3));
   assert.equal(hasPicture, false, "the picture is erased");
   assert.equal(await page.locator("#still:visible, #copy:visible, #curtain.sheer, .message:visible").count(), 0);
 }

@@ -33,6 +33,17 @@ export async function awaitPicture(canvas, ended) {
   }
 }
 
+/**
+ * Until its layers change after the first picture, Chromium without a GPU repaints the whole screen for each key.
+ * @param {HTMLCanvasElement} canvas
+ * @param {Promise<void>} painted
+ */
+export async function giveOwnLayer(canvas, painted) {
+  canvas.style.willChange = "";
+  await painted;
+  canvas.style.willChange = "transform";
+}
+
 /** @param {HTMLCanvasElement} canvas */
 function isBlack(canvas) {
   const sample = /** @type {OffscreenCanvasRenderingContext2D} */ (

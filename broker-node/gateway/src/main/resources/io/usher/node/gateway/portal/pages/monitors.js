@@ -34,7 +34,7 @@ export function arrangeMonitors() {
  */
 export function monitorAt({ x, width, height }, first) {
   const canvas = x === 0 ? first : secondMonitor()?.canvas;
-  const context = canvas?.getContext("2d") ?? undefined;
+  const context = canvas?.getContext("2d", { alpha: false }) ?? undefined;
   if (canvas && context && (canvas.width !== width || canvas.height !== height)) {
     // A new size clears a canvas, and the host takes a moment to draw again.
     const before = new OffscreenCanvas(canvas.width, canvas.height);

@@ -1,6 +1,6 @@
 // Runs one connection after the other in the RDP client's element.
 import { pause } from "../api.js";
-import { awaitPicture } from "../first-picture.js";
+import { awaitPicture, giveOwnLayer } from "../first-picture.js";
 import { offerPrintout, refusePrintout } from "../printouts.js";
 import { SessionHelper } from "../session-helper.js";
 import { nextSocket } from "../socket.js";
@@ -83,6 +83,7 @@ export async function showDesktop(request) {
   const running = opened.then(() => run(config, () => {
     const painted = awaitPicture(canvas, end.signal);
     painted.then(() => end.signal.aborted || releaseStuckInput(send));
+    giveOwnLayer(canvas, painted);
     const helper = new SessionHelper(stream.helperChannel, end.signal);
     onConnected({ ...connection, painted, clipboardReady, helper });
   }));

@@ -20,6 +20,8 @@ export const view = document.createElement("iron-remote-desktop");
 // Reading the clipboard without permission would make the browser ask a question that nothing explains.
 export const followsClipboard = await clipboardPermission() === "granted";
 export const client = await createClient();
+// The first call decides. An opaque picture spares the browser the blending, and what lies behind it.
+view.shadowRoot?.querySelector("canvas")?.getContext("2d", { alpha: false });
 export const clipboardSetUp = awaitClipboardSetUp();
 export const [decoder] = await loaded;
 
