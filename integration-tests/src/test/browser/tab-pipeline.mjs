@@ -8,6 +8,7 @@ import { awaitMatch, awaitWindow } from "./tab-picture.mjs";
 
 const [portal, user, password, codec] = process.argv.slice(2);
 const TOOLBAR = 40;
+const HIGH_BROADBAND = 4;
 const [PITCH, RATE] = [440, 44_100];
 const shell = (line) => inSession(user, line);
 const inHost = (condition) => shell(`timeout 60 sh -c 'until ${condition}; do sleep 0.2; done'`);
@@ -18,6 +19,9 @@ import itertools, time
 for n in itertools.count():
     print(f"\033]11;#{n * 7 % 256:02x}{n * 3 % 256:02x}80\007", end="", flush=True); time.sleep(1 / 30)
 ' >/dev/null 2>&1 &`;
+// Each frame of it is large.
+const NOISE = "xterm -T Noise -geometry 150x40+0+40 -e sh -c 'while head -c 3000 /dev/urandom | base64 -w 0; " +
+  "do sleep 0.1; done' >/dev/null 2>&1 &";
 // Prints the pitch of the loudest second of four, by its zero crossings.
 const RECORD = `timeout 4 parec --raw --channels=1 --rate=${RATE} | python3 -c '
 import array, sys
@@ -150,6 +154,31 @@ async function useSecondMonitor(page) {
   await awaitSize(page, 1000, 600);
 }
 
+// Resolves with the kind of line that the page's next connection claims in its core data (MS-RDPBCGR 2.2.1.3.2).
+async function nextClaim(page) {
+  const socket = await page.waitForEvent("websocket");
+  const { payload } = await socket.waitForEvent("framesent", (frame) => frame.payload.includes("Duca"));
+  return payload[payload.indexOf("Duca") + 216];
+}
+
+async function slowDown(page, line) {
+  await line({ downloadThroughput: 500_000 });
+  const claim = nextClaim(page);
+  await shell(NOISE);
+  assert.equal(await claim, HIGH_BROADBAND);
+  await shell("wmctrl -c Noise");
+  await line({});
+  await watchFilm(page, true);
+}
+
+// Returns a function that sets the speed of the page's line, in bytes a second.
+async function throttle(page) {
+  const tools = await page.context().newCDPSession(page);
+  await tools.send("Network.enable");
+  return (limits) => tools.send("Network.emulateNetworkConditions",
+    { offline: false, latency: 0, downloadThroughput: -1, uploadThroughput: -1, ...limits });
+}
+
 // A decoder of H.264 fails, and then the host uses a compression that the pipeline lacks.
 async function fallBack(page) {
   const reconnectsWithout = (what) => page.waitForEvent("console", (line) => line.text().includes(`without ${what}`));
@@ -181,6 +210,7 @@ async function modifyPage(page) {
 
 async function story(page) {
   await page.addInitScript(observe);
+  const line = await throttle(page);
   await signIn(page, portal, user, password);
   await open(page, "Desktop");
   await awaitSize(page, 1100, 660);
@@ -189,6 +219,9 @@ async function story(page) {
   await awaitSize(page, 1000, 600);
   await record(page);
   await useSecondMonitor(page);
+  if (codec === "H.264") {
+    await slowDown(page, line);
+  }
   await fallBack(page);
   await modifyPage(page);
   assert.deepEqual(page.faults, []);
