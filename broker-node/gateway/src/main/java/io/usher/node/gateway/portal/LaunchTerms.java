@@ -29,6 +29,7 @@ record LaunchTerms(String commandLine, ChannelRules rules) {
         Set<Transfer> blocked = json.getJsonArray("blocked").stream()
                 .map(name -> Transfer.valueOf((String) name))
                 .collect(Collectors.toSet());
+        // During an upgrade, an open tab brings what a gateway of 1.0.0 has sealed, which names no devices.
         return new LaunchTerms(
                 json.getString("commandLine"),
                 new ChannelRules(

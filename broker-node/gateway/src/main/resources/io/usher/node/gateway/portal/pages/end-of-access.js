@@ -20,7 +20,7 @@ export function erasePicture() {
 
 /** @param {string} reason why the page has given up its connection */
 export function eraseAfter(reason) {
-  // After those, somebody else may be at the screen.
+  // The notice of an ended transfer names its file, so it is only for a user who is still at the screen.
   if (![SCREEN_LOCKED, "unauthenticated", IDLE].includes(reason)) {
     endTransfers();
   }
