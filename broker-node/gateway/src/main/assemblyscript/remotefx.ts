@@ -3,7 +3,7 @@
  * nothing and allocates nothing: the caller fills INPUT, QUANTIZATION and EARLIER, and reads PLANES and STRIP.
  */
 import { COEFFICIENTS, decodeEntropy } from "./entropy";
-import { dequantize, restoreSamples } from "./wavelet";
+import { BINARY_PLACES, dequantize, restoreSamples } from "./wavelet";
 
 export { INPUT } from "./entropy";
 export { QUANTIZATION } from "./wavelet";
@@ -38,7 +38,7 @@ function times(samples: v128, factor: f64): v128 {
 }
 
 function channel(luma: v128, one: v128, other: v128): v128 {
-  return i16x8.shr_s(i16x8.add_sat_s(luma, i16x8.add_sat_s(one, other)), 5);
+  return i16x8.shr_s(i16x8.add_sat_s(luma, i16x8.add_sat_s(one, other)), BINARY_PLACES);
 }
 
 /** Turns the coefficients into pixels, and writes them to STRIP from the column "left" on. */
@@ -52,7 +52,7 @@ export function writeTile(left: i32, isExtrapolated: bool): void {
 /** MS-RDPRFX 3.1.8.2.5. */
 function convertColours(left: i32): void {
   // Luma is centered on 0. The half rounds the result.
-  const offset = i16x8.splat(i16(128.5 * 32));
+  const offset = i16x8.splat(i16(128.5 * f64(1 << BINARY_PLACES)));
   for (let row = 0; row < SIDE; row++) {
     for (let column = 0; column < SIDE; column += 8) {
       const samples = PLANES + 2 * (row * SIDE + column);

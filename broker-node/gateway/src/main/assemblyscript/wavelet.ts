@@ -11,6 +11,8 @@ const VECTOR = 16;
 const TILE_SIDE = 64;
 const ROW_BYTES = 2 * TILE_SIDE;
 const LEVELS = 3;
+/** Of a sample. With five, the extrapolated corner of a black and white tile would exceed 16 bits. */
+export const BINARY_PLACES = 4;
 
 /** A TS_RFX_CODEC_QUANT: four bits each for LL3, and for LH, HL and HH of levels 3, 2 and 1. */
 export const QUANTIZATION = memory.data(8, 8);
@@ -119,9 +121,9 @@ export function restoreSamples(hl: usize, side: i32, isExtrapolated: bool): void
   }
 }
 
-/** Returns the end of the band. A factor of 6 means no quantization. The result has five binary places. */
+/** Returns the end of the band. A factor of 6 means no quantization. The result has BINARY_PLACES. */
 function dequantizeBand(band: usize, count: i32, factorIndex: i32): usize {
-  const shift = i32((load<u64>(QUANTIZATION) >> (4 * factorIndex)) & 15) - 1;
+  const shift = i32((load<u64>(QUANTIZATION) >> (4 * factorIndex)) & 15) - 6 + BINARY_PLACES;
   const end = band + 2 * count;
   for (; band + VECTOR <= end; band += VECTOR) {
     v128.store(band, i16x8.shl(v128.load(band), shift));

@@ -40,7 +40,7 @@ for (const [name, picture] of Object.entries(PICTURES)) {
 
 test("a corner whose extrapolation is far beyond every colour is decoded", async () => {
   const { send, screen } = await connect();
-  const corner = (x, y) => Array(3).fill(x >= 62 && y >= 62 && x !== y ? 40 : 235);
+  const corner = (x, y) => Array(3).fill(x >= 62 && y >= 62 && x !== y ? 0 : 255);
   await send(progressive([WHOLE], [tile(corner)]));
   assertShows(screen, corner);
 });

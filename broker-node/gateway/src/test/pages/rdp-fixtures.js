@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { HostStream } from "./ironrdp/host-stream.js";
 import { RemoteFxDecoder } from "./pipeline/remotefx.js";
 
-let state = Number(process.env.SEED ?? Date.now() % 2 ** 31);
+let state = Number(process.env.SEED ?? 1);
 console.log(`SEED=${state}`);
 
 export function random(limit) {

@@ -27,11 +27,12 @@ public final class NodeScript {
         Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");
         Path output = folder.resolve("output.txt");
 
-        Process node = new ProcessBuilder("node", copy.toString())
+        ProcessBuilder command = new ProcessBuilder("node", copy.toString())
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+                .redirectOutput(output.toFile());
+        command.environment().put("SEED", Long.toString(Long.getLong("usher.test.seed", 1) % Integer.MAX_VALUE));
+        Process node = command.start();
 
         assertThat(node.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(node.exitValue()).as(Files.readString(output)).isZero();
