@@ -1,10 +1,15 @@
-"""Runs the session helper. The usher-session script passes the agent's socket and the desktop's start script."""
+"""Runs the session helper. The usher-session script passes the agent's socket and the desktop's start script.
+
+The leader of a GNOME desktop passes --gnome, and the socket of the tab's channel as standard input.
+"""
 
 import logging
 import os
+import socket
 import sys
 from logging.handlers import RotatingFileHandler
 
+from usher_session import gnome
 from usher_session.session import Session
 
 MAX_LOG_BYTES = 64 * 1024
@@ -13,4 +18,6 @@ MAX_LOG_BYTES = 64 * 1024
 log = RotatingFileHandler(os.path.expanduser("~/.usher-session.log"), maxBytes=MAX_LOG_BYTES, backupCount=1, delay=True)
 logging.basicConfig(format="%(asctime)s %(message)s", level=logging.INFO, handlers=[log])
 sys.excepthook = lambda _type, error, _traceback: logging.critical("the session helper failed", exc_info=error)
+if sys.argv[1] == "--gnome":
+    sys.exit(gnome.run(socket.socket(fileno=0)))
 Session(socket_path=sys.argv[1], desktop_script=sys.argv[2]).run()

@@ -13,6 +13,7 @@ from harness import TIMEOUT, HelperTest, until
 from usher_session.clipboard import MAX_COPIED_BYTES, MAX_PASTED_BYTES
 from usher_session.print_backend import FAILURE_MARKER, save
 from usher_session.printouts import SAVED, TAB_TIMEOUT, Printouts
+from usher_session.chansrv import Chansrv
 from usher_session.tab_channel import CONTROL, COPY, FROM_HOST, KEY_TIMEOUT, PASTE, TO_HOST, TabChannel
 from usher_session.user_files import ABANDONED_AFTER, PRINTOUTS, UPLOADS
 
@@ -119,7 +120,7 @@ class TabTest(HelperTest):
         self.assertRaises(ConnectionResetError, self.replies.read, 1)
 
     def test_a_key_expires_when_it_is_not_used(self):
-        channel = TabChannel(self.home / "api", self.fail)
+        channel = TabChannel(Chansrv(self.home / "api"), self.fail)
         key, now = channel.grant(FROM_HOST, {"type": "read"}).encode(), time.monotonic()
         for step in (1, 2):
             with mock.patch("time.monotonic", return_value=now + step * (KEY_TIMEOUT - 1)):
@@ -174,7 +175,7 @@ class TabTest(HelperTest):
     def test_the_socket_of_another_user_gets_nothing(self):
         server = self.enter(socket.create_server(str(self.home / "api"), family=socket.AF_UNIX))
         with mock.patch("os.getuid", return_value=os.getuid() + 1), self.assertLogs():
-            TabChannel(self.home / "api", self.fail).announce({})
+            TabChannel(Chansrv(self.home / "api"), self.fail).announce({})
         self.assertEqual(b"", self.enter(server.accept()[0]).recv(1))
 
     def test_a_job_with_a_second_document_is_not_saved(self):

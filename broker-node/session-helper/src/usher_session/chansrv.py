@@ -13,6 +13,9 @@ import time
 from pathlib import Path
 from typing import Optional
 
+from .changes import modified
+from .user_files import runtime_folder
+
 SOCKET_TIMEOUT = 10.0
 
 _NAME = b"usher"
@@ -28,8 +31,16 @@ class Chansrv:
         self._path = path
         self._request: Optional[bytes] = None
 
+    @staticmethod
+    def of_display(display: int) -> "Chansrv":
+        sockets = os.environ.get("XRDP_SOCKET_PATH") or runtime_folder()
+        return Chansrv(Path(sockets, f"xrdpapi_{display}"))
+
+    def client(self) -> Optional[int]:
+        """chansrv replaces sockets in its folder for each client."""
+        return modified(self._path.parent)
+
     def open(self) -> Optional[socket.socket]:
-        """Returns a connection to the client's channel, or None if the client does not have that channel."""
         self._request = self._request or self._find_request()
         connection = self._connect()
         try:

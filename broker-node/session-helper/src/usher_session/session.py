@@ -10,10 +10,12 @@ from typing import NoReturn, Optional
 
 from .agent import Agent
 from .applications import Applications, Phase
+from .chansrv import Chansrv
 from .crashes import XServer, is_crash
 from .display import WindowWatcher, activate, active_window, display_number
 from .environment import mark
 from .events import Callback, Events
+from .language import save_portal_language
 from .messages import Messages, language_of
 from .processes import Process
 from .protocol import MAX_IDS, Failure, Request, State
@@ -43,7 +45,9 @@ class Session:
         self._workspace = Workspace(self._events, desktop_script, self._watcher.distrust_list)
         self._applications = Applications()
         self._messages = Messages(self._events)
-        self._tab = Tab(self._display, lambda texts: self._events.post(partial(self._show_print_message, texts)))
+        self._tab = Tab(
+            Chansrv.of_display(self._display),
+            lambda texts: self._events.post(partial(self._show_print_message, texts)), save_portal_language)
         self._screen_lock = ScreenLock(self._events, self._report)
         self._launches: deque[str] = deque(maxlen=MAX_REMEMBERED_LAUNCHES)
         self._handled: Optional[str] = None

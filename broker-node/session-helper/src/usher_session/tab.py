@@ -2,18 +2,16 @@
 
 import errno
 import logging
-import os
 import time
 from pathlib import Path
 from typing import Callable
 
 from . import clipboard
 from .events import in_background
-from .language import save_portal_language
 from .printouts import Printouts
-from .tab_channel import CONTROL, COPY, FROM_HOST, PASTE, TO_HOST, Fields, TabChannel
+from .tab_channel import CONTROL, COPY, FROM_HOST, PASTE, TO_HOST, Carrier, Fields, TabChannel
 from .uploads import Uploads
-from .user_files import PRINTOUTS, UPLOADS, entries, newest, read_part, visible_path
+from .user_files import PRINTOUTS, UPLOADS, entries, newest, read_part, runtime_folder, visible_path
 
 POLL_INTERVAL = 1.0
 MAX_PART_BYTES = 256 * 1024
@@ -21,12 +19,13 @@ MAX_LISTED = 1000
 
 
 class Tab:
-    def __init__(self, display: int, show: Callable[[dict[str, str]], None]) -> None:
+    def __init__(
+            self, carrier: Carrier, show: Callable[[dict[str, str]], None],
+            save_language: Callable[[str], None]) -> None:
         self._home = Path.home()
-        runtime = os.environ.get("XDG_RUNTIME_DIR") or f"/run/user/{os.getuid()}"
-        self._printouts = Printouts(self._home, Path(runtime), show)
-        sockets = os.environ.get("XRDP_SOCKET_PATH") or runtime
-        self._channel = TabChannel(Path(sockets, f"xrdpapi_{display}"), self._handle)
+        self._printouts = Printouts(self._home, runtime_folder(), show)
+        self._channel = TabChannel(carrier, self._handle)
+        self._save_language = save_language
         self._uploads = Uploads(self._home / UPLOADS)
 
     def start(self) -> None:
@@ -68,7 +67,7 @@ class Tab:
             if (kind, request["type"]) == (CONTROL, "acknowledge"):
                 return {}, b""
             if (kind, request["type"]) == (CONTROL, "language"):
-                save_portal_language(request["code"])
+                self._save_language(request["code"])
                 return {}, b""
             raise ValueError("unknown request")
         except clipboard.TooLong:

@@ -1,4 +1,4 @@
-"""The RDP channel "usher" to the portal's page (session-helper.js), through the API socket of xrdp-chansrv.
+"""The RDP channel "usher" to the portal's page (session-helper.js), through xrdp-chansrv or its like.
 
 A request is kind, token, length and body. Replies, which come in order, and announcements are "USHR", length and body.
 A body is a line of JSON, followed by file contents or the clipboard's text.
@@ -19,11 +19,10 @@ import select
 import socket
 import struct
 import time
-from pathlib import Path
-from typing import Any, Callable, NamedTuple
+from typing import Any, Callable, NamedTuple, Optional, Protocol
 
-from .changes import Changes, modified
-from .chansrv import Chansrv, receive
+from .changes import Changes
+from .chansrv import receive
 
 # Format List, its Response, Format Data Request, File Contents Request and its Response of MS-RDPECLIP.
 PASTE, CONTROL, COPY, FROM_HOST, TO_HOST = 2, 3, 4, 8, 9
@@ -44,10 +43,19 @@ class Grant(NamedTuple):
     expires: float
 
 
+class Carrier(Protocol):
+    """The part of an RDP server that leads to the client's channel."""
+
+    def client(self) -> object:
+        """Changes with the client."""
+
+    def open(self) -> Optional[socket.socket]:
+        """Returns a connection to the client's channel, or None if the client does not have that channel."""
+
+
 class TabChannel:
-    def __init__(self, path: Path, handler: Handler) -> None:
-        self._path = path
-        self._chansrv = Chansrv(path)
+    def __init__(self, carrier: Carrier, handler: Handler) -> None:
+        self._carrier = carrier
         self._handler = handler
         self._token = _new_token()
         self._changes = Changes()
@@ -57,13 +65,13 @@ class TabChannel:
         self._connections: list[socket.socket] = []
 
     def announce(self, status: Fields) -> None:
-        """Sends the status if it has changed, or the client has: chansrv then replaces sockets in its folder."""
-        if not self._changes.is_recent((status, modified(self._path.parent))):
+        """Sends the status if it has changed, or the client has."""
+        if not self._changes.is_recent((status, self._carrier.client())):
             return
         # Never on an old connection: its number may be another channel of the present client.
         connection = None
         try:
-            if (connection := self._chansrv.open()) is None:  # The client is not a tab.
+            if (connection := self._carrier.open()) is None:  # The client is not a tab.
                 return
             self._send(connection, {"status": status}, b"")
         except (OSError, EOFError) as error:

@@ -107,3 +107,7 @@ def read_part(path: Path, offset: int, length: int) -> tuple[bytes, os.stat_resu
         return os.pread(descriptor, length, offset), os.fstat(descriptor)
     finally:
         os.close(descriptor)
+
+
+def runtime_folder() -> Path:
+    return Path(os.environ.get("XDG_RUNTIME_DIR") or f"/run/user/{os.getuid()}")

@@ -21,6 +21,10 @@
   </fileSets>
   <files>
     <file>
+      <source>agent/src/main/resources/io/usher/node/agent/logon/pam_helper.py</source>
+      <outputDirectory>lib/session/gnome/leader</outputDirectory>
+    </file>
+    <file>
       <!-- A name without version, so that the start script need not know it. -->
       <source>${project.build.directory}/${project.build.finalName}.jar</source>
       <outputDirectory>lib</outputDirectory>

@@ -84,6 +84,8 @@ public enum RefusalReason {
     RESOURCE_NOT_FOUND,
     /** An application must have a command line. */
     COMMAND_LINE_MISSING,
+    /** An application and a host that runs only desktops would share a pool. */
+    DESKTOPS_ONLY,
     /** The resource is in maintenance. */
     RESOURCE_IN_MAINTENANCE,
     /** The resource blocks transfers that the caller does not. */

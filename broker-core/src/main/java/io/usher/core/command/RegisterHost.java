@@ -81,6 +81,9 @@ public record RegisterHost(
 
     @Override
     public FeatureLevel needs() {
+        if (capabilities.desktopsOnly()) {
+            return FeatureLevel.DESKTOP_HOSTS;
+        }
         return memory.isPresent() ? FeatureLevel.KEPT_MACHINES : Command.super.needs();
     }
 

@@ -19,6 +19,8 @@ import io.usher.core.model.host.HostStatus;
 import io.usher.core.model.host.Load;
 import io.usher.core.model.host.Registration;
 import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.resource.Resource;
+import io.usher.core.model.resource.ResourceKind;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
 import java.util.Optional;
@@ -83,6 +85,15 @@ final class RegistrationDecider {
         }
         if (view.hosts().size() >= Limits.HOSTS) {
             return Ruling.refuse(RefusalReason.TOO_MANY, "kind", "hosts", "bound", Limits.HOSTS);
+        }
+        Optional<Resource> application = view.resources().stream()
+                .filter(resource -> command.capabilities().desktopsOnly()
+                        && resource.kind() == ResourceKind.APPLICATION
+                        && resource.settings().pools().contains(command.pool()))
+                .findFirst();
+        if (application.isPresent()) {
+            return ResourceDecider.desktopsOnly(
+                    command.id(), command.pool(), application.get().id());
         }
         Host host = new Host(
                 command.id(),

@@ -15,6 +15,8 @@ import io.usher.core.event.Event;
 import io.usher.core.event.Event.QueueLeft;
 import io.usher.core.event.Event.ResourceChanged;
 import io.usher.core.event.Event.ResourceDeleted;
+import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.model.resource.FolderId;
 import io.usher.core.model.resource.Resource;
@@ -86,6 +88,14 @@ final class ResourceDecider {
         if (missing.isPresent()) {
             return PoolDecider.notFound(missing.get());
         }
+        Optional<Host> unfit = settings.pools().stream()
+                .filter(pool -> kind == ResourceKind.APPLICATION)
+                .flatMap(pool -> view.hostsOf(pool).stream())
+                .filter(Host::hasDesktopsOnly)
+                .findFirst();
+        if (unfit.isPresent()) {
+            return desktopsOnly(unfit.get().id(), unfit.get().pool(), id);
+        }
         Optional<FolderId> unknown =
                 settings.folder().filter(folder -> view.folder(folder).isEmpty());
         if (unknown.isPresent()) {
@@ -93,5 +103,9 @@ final class ResourceDecider {
         }
         Resource resource = new Resource(id, kind, settings, context.position());
         return Ruling.answer(new ResourceAnswer(resource), new ResourceChanged(resource));
+    }
+
+    static Ruling desktopsOnly(HostId host, PoolId pool, ResourceId application) {
+        return Ruling.refuse(RefusalReason.DESKTOPS_ONLY, "host", host, "pool", pool, "resource", application);
     }
 }

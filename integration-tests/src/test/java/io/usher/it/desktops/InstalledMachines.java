@@ -61,7 +61,7 @@ final class InstalledMachines {
     LabServer boot(String name, LabServer.Image image) throws IOException {
         LabServer server = lab.addServer(name, image);
         servers.put(name, server);
-        for (String deb : List.of("usher", "usher-host")) {
+        for (String deb : List.of("usher", "usher-host", "usher-host-gnome")) {
             try (DirectoryStream<Path> built = Files.newDirectoryStream(folder, deb + "_*.deb")) {
                 Files.copy(built.iterator().next(), server.file("/root/" + deb + ".deb"));
             }
@@ -102,7 +102,7 @@ final class InstalledMachines {
 
     void saveLogs() throws IOException {
         String logs = "shopt -s nullglob; ps axfu; journalctl --no-pager;"
-                + " tail -n 200 /var/log/xrdp*.log /home/*/.xsession-errors";
+                + " tail -n 200 /dev/null /var/log/xrdp*.log /home/*/.xsession-errors";
         for (LabServer server : servers.values()) {
             if (server.machine().isAlive()) {
                 Files.writeString(folder.resolve(server.name() + ".log"), server.type(logs));

@@ -68,6 +68,7 @@ final class InstalledSite implements Fixture {
     private final Deque<AutoCloseable> undo = new ArrayDeque<>();
     private @Nullable Hypervisor spare;
     private @Nullable ContainerHost nest;
+    private @Nullable GnomeHost gnome;
     private int users;
 
     InstalledSite(Workspace workspace) throws IOException {
@@ -182,6 +183,13 @@ final class InstalledSite implements Fixture {
         return nest;
     }
 
+    GnomeHost gnome() throws IOException {
+        if (gnome == null) {
+            gnome = new GnomeHost(this);
+        }
+        return gnome;
+    }
+
     /** Runs a command as the administrator, without a shell, and requires that it succeeds. */
     String usher(String arguments) {
         CommandResult result = attempt(arguments);
@@ -254,16 +262,20 @@ final class InstalledSite implements Fixture {
     }
 
     RunningScript startBrowser(String script, String... arguments) throws IOException {
-        return start(script, log -> BrowserScript.command(browserPrefix(log), script, arguments));
+        return startBrowser(host, script, arguments);
     }
 
-    private List<String> browserPrefix(Path log) {
+    RunningScript startBrowser(LabServer itsHost, String script, String... arguments) throws IOException {
+        return start(script, log -> BrowserScript.command(browserPrefix(itsHost, log), script, arguments));
+    }
+
+    private List<String> browserPrefix(LabServer itsHost, Path log) {
         List<String> prefix = new ArrayList<>(lab.intoClientNetwork());
         prefix.addAll(List.of(
                 "env",
                 "HOME=" + lab.clientHome(),
                 "LAB_USHER=" + Installation.ofThisBuild().home().resolve("bin/usher"),
-                "LAB_HOST_SHELL=" + String.join(" ", host.machine().shell()),
+                "LAB_HOST_SHELL=" + String.join(" ", itsHost.machine().shell()),
                 "LAB_LOG=" + log));
         return prefix;
     }

@@ -83,6 +83,9 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** Agents report where home folders are, and pools may declare them disposable. */
     public static final FeatureLevel HOME_FOLDERS = new FeatureLevel(7);
 
+    /** Hosts that run only desktops, as those with GNOME do. */
+    public static final FeatureLevel DESKTOP_HOSTS = new FeatureLevel(7);
+
     /** Agents report which sessions have crashed. */
     public static final FeatureLevel CRASHED_SESSIONS = new FeatureLevel(7);
 

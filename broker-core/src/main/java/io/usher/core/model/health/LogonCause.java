@@ -4,5 +4,7 @@ package io.usher.core.model.health;
 public enum LogonCause {
     NO_ACCOUNT,
     /** The account has no home folder, and a logon creates none. */
-    NO_HOME
+    NO_HOME,
+    /** The user has a desktop there that is not Usher's, and can have only one. */
+    OTHER_DESKTOP
 }

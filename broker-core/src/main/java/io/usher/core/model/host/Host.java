@@ -296,6 +296,11 @@ public record Host(
         return status.state() == HostState.UP;
     }
 
+    /** See {@link HostCapabilities#desktopsOnly()}. */
+    public boolean hasDesktopsOnly() {
+        return registration.capabilities().desktopsOnly();
+    }
+
     /** See {@link HostCapabilities#sessionHelper()}. */
     public boolean hasSessionHelper() {
         return registration.capabilities().sessionHelper();

@@ -1,5 +1,6 @@
 package io.usher.core.model.host;
 
+import io.usher.core.model.AddedLater;
 import io.usher.core.model.Identifier;
 import java.util.Optional;
 
@@ -11,13 +12,15 @@ import java.util.Optional;
  * @param sessionHelperProblem why it has no session helper, at most {@value #MAX_PROBLEM} characters
  * @param agentVersion at most {@value #MAX_VERSION} characters
  * @param acceptsFileTickets whether the agent accepts tickets that are marked for an .rdp file
+ * @param desktopsOnly whether it can run no published application, like a host with GNOME
  */
 public record HostCapabilities(
         boolean oneSessionPerUser,
         boolean sessionHelper,
         Optional<String> sessionHelperProblem,
         Optional<String> agentVersion,
-        boolean acceptsFileTickets) {
+        boolean acceptsFileTickets,
+        @AddedLater(level = 7) boolean desktopsOnly) {
 
     /** Maximum length of the problem in characters. */
     public static final int MAX_PROBLEM = 256;
@@ -35,6 +38,6 @@ public record HostCapabilities(
 
     /** A host whose agent does not report its version. */
     public HostCapabilities(boolean oneSessionPerUser, boolean sessionHelper, Optional<String> sessionHelperProblem) {
-        this(oneSessionPerUser, sessionHelper, sessionHelperProblem, Optional.empty(), false);
+        this(oneSessionPerUser, sessionHelper, sessionHelperProblem, Optional.empty(), false, false);
     }
 }

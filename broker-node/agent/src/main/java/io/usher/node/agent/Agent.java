@@ -106,7 +106,7 @@ public final class Agent implements AutoCloseable {
                 this::step);
         FileTickets files = new FileTickets(lease, presence, refusedSessions, parts.clock(), arrivals);
         this.redemptions = new Redemptions(verifier, lease, presence, refusedSessions, files, arrivals);
-        this.clients = new Clients(loop, redemptions, files, presence, helpers, parts.clock(), this::look);
+        this.clients = new Clients(loop, redemptions, files, presence, helpers, logons, parts.clock(), this::look);
         this.inventories = inventories(refusedSessions);
         this.pings = new Pings(parts.load(), lease, redemptions, inventories, this::sendWhenRegistered);
         Duration observe = settings.timing().observe();

@@ -1,10 +1,13 @@
 package io.usher.node.agent;
 
 import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.session.HostConnection;
 import io.usher.node.process.BootClock;
 import io.usher.node.ticket.Ticket;
+import io.usher.proto.v1.LogonCause;
+import io.usher.proto.v1.LogonOutcome;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +20,7 @@ public final class Clients {
     private final FileTickets files;
     private final Presence presence;
     private final SessionHelpers helpers;
+    private final LogonWatch logons;
     private final BootClock clock;
     private final Runnable look;
 
@@ -27,6 +31,7 @@ public final class Clients {
             FileTickets files,
             Presence presence,
             SessionHelpers helpers,
+            LogonWatch logons,
             BootClock clock,
             Runnable look) {
         this.loop = loop;
@@ -34,6 +39,7 @@ public final class Clients {
         this.files = files;
         this.presence = presence;
         this.helpers = helpers;
+        this.logons = logons;
         this.clock = clock;
         this.look = look;
     }
@@ -62,6 +68,18 @@ public final class Clients {
             files.revoke(ticket);
             close.run();
         }));
+    }
+
+    /** Returns whether such a client may log on to a desktop as this account. */
+    public CompletionStage<Boolean> admitsToDesktop(Ticket ticket, UserName account) {
+        return CompletableFuture.supplyAsync(() -> logons.admitsToDesktop(ticket, account), loop);
+    }
+
+    /** Records why the logon of such a client has failed. Returns whether the agent will close the client. */
+    public CompletionStage<Boolean> refused(Ticket ticket, LogonOutcome outcome, LogonCause cause) {
+        var isClosed = CompletableFuture.supplyAsync(() -> logons.refused(ticket.session(), outcome, cause), loop);
+        look.run();
+        return isClosed;
     }
 
     /** Records that such a client shows a logon window or a desktop. */

@@ -2,6 +2,9 @@ package io.usher.node.agent;
 
 import static io.usher.core.model.health.HealthReport.MAX_LOGONS;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.health.HealthMonitor;
@@ -61,6 +64,10 @@ final class LogonWatch {
     /** The logons of RDP clients for which a refusal has been recorded. */
     private final Set<SessionId> denied = new TreeSet<>();
 
+    /** The brokers' answers, for longer than a client may take to log on. */
+    private final Cache<Fence, RedeemResult> answers =
+            CacheBuilder.newBuilder().expireAfterWrite(Duration.ofMinutes(10)).build();
+
     private Set<Long> daemons = Set.of();
     private List<HealthProblem> problems = List.of();
     /** The report without its logons: at present, and as the brokers have it. */
@@ -82,6 +89,11 @@ final class LogonWatch {
         Logon withDesktop(Duration now) {
             return new Logon(fence, admission, isNew, isOfPortal, lacking, Optional.of(desktopSince.orElse(now)));
         }
+
+        Logon lacking(LogonCause cause) {
+            return new Logon(
+                    fence, admission, isNew, isOfPortal, CompletableFuture.completedFuture(cause), desktopSince);
+        }
     }
 
     LogonWatch(AgentQuestions parts, Presence presence, Supplier<List<InventoryEntry>> entries) {
@@ -94,6 +106,7 @@ final class LogonWatch {
     void admitted(Ticket ticket, RedeemResult result) {
         if (monitor.isPresent()) {
             String name = AgentResourceNames.session(ticket.session());
+            answers.put(ticket.fence(), result);
             closing.remove(ticket.session());
             authenticated.remove(ticket.session());
             boolean isNew = presence.desktop(name).isEmpty();
@@ -112,6 +125,34 @@ final class LogonWatch {
     void ended(SessionId session, LogonOutcome outcome) {
         record(session, outcome);
         logons.remove(session);
+    }
+
+    /** Whether the ticket of a logon, and so its client, is that of an account's owner and for a desktop. */
+    boolean admitsToDesktop(Ticket ticket, UserName account) {
+        Optional<RedeemResult> answer = Optional.ofNullable(answers.getIfPresent(ticket.fence()));
+        return answer.stream().noneMatch(known -> known.getLaunch().getKind() == Launch.Kind.KIND_APPLICATION)
+                && OwnerCheck.isOwner(account, ticket, answer, presence.names());
+    }
+
+    /**
+     * Takes the failure of a logon from a host that has no logon window.
+     *
+     * @return whether its client is a portal's, which is closed once the brokers know why
+     */
+    boolean refused(SessionId session, LogonOutcome outcome, LogonCause cause) {
+        Logon logon = logons.get(session);
+        if (logon == null) {
+            return false;
+        }
+        if (cause != LogonCause.LOGON_CAUSE_UNSPECIFIED) {
+            logons.put(session, logon.lacking(cause));
+        }
+        if (logon.isOfPortal()) {
+            abort(session, outcome);
+        } else if (outcome != LogonOutcome.LOGON_OUTCOME_DENIED || denied.add(session)) {
+            record(session, outcome);
+        }
+        return logon.isOfPortal();
     }
 
     private void record(SessionId session, LogonOutcome outcome) {

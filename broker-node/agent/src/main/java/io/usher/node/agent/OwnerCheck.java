@@ -2,6 +2,7 @@ package io.usher.node.agent;
 
 import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.NameForm;
+import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Fence;
 import io.usher.node.agent.session.HostConnection;
 import io.usher.node.agent.session.ObservedSession;
@@ -230,11 +231,14 @@ final class OwnerCheck {
     }
 
     private boolean isFor(Visit visit, ObservedSession desktop) {
-        NameForm names = host.names();
-        String owner = NameForm.lowerCase(desktop.user().value());
-        return visit.answer
-                .map(answer -> names.user(answer.getUser()).equals(names.user(owner))
-                        || (!answer.getOwnerPrefix().isEmpty() && owner.startsWith(answer.getOwnerPrefix())))
-                .orElseGet(() -> visit.ticket.user().equals(Fingerprint.of(names.user(owner))));
+        return isOwner(desktop.user(), visit.ticket, visit.answer, host.names());
+    }
+
+    /** @param answer of the brokers to the ticket, which itself has only a fingerprint of the name */
+    static boolean isOwner(UserName account, Ticket ticket, Optional<RedeemResult> answer, NameForm names) {
+        String owner = NameForm.lowerCase(account.value());
+        return answer.map(known -> names.user(known.getUser()).equals(names.user(owner))
+                        || (!known.getOwnerPrefix().isEmpty() && owner.startsWith(known.getOwnerPrefix())))
+                .orElseGet(() -> ticket.user().equals(Fingerprint.of(names.user(owner))));
     }
 }

@@ -156,6 +156,8 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
         }
         Answer.Builder answer = Answer.newBuilder().setId(question.getId()).setOutcome(Answer.Outcome.OUTCOME_DONE);
         launches.locked(question.getUsers().getScreenLock())
+                .or(() -> presence.desktop(question.getUsers().getScreenLock())
+                        .flatMap(desktop -> source.locked(desktop.key())))
                 .ifPresent(time -> answer.getUsersBuilder()
                         .setLockAge(Durations.fromMillis(now.minus(time).toMillis())));
         result.complete(answer.build());
@@ -163,14 +165,15 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
 
     /** Adds what the host can do to its registration. */
     ConnectRequest.Register.Builder describe(ConnectRequest.Register.Builder register) {
-        return register.setOneSessionPerUser(xrdp.isPresent())
+        return register.setOneSessionPerUser(xrdp.isPresent() || source.hasDesktopsOnly())
+                .setDesktopsOnly(source.hasDesktopsOnly())
                 .setSessionHelper(xrdp.isPresent() && problem.isEmpty())
                 .setSessionHelperProblem(problem.orElse(""));
     }
 
     /** Returns the inventory, with what the helpers report. */
     List<InventoryEntry> inventory() {
-        return xrdp.isEmpty()
+        return xrdp.isEmpty() && !source.hasDesktopsOnly()
                 ? entries()
                 : entries().stream().map(launches::describe).map(idle::describe).toList();
     }
@@ -187,8 +190,10 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
         if (result.getDeletesFiles() && !isTab) {
             notices.admitted(session, now);
         }
-        if (xrdp.isPresent()) {
+        if (xrdp.isPresent() || source.hasDesktopsOnly()) {
             idle.admitted(session, isTab);
+        }
+        if (xrdp.isPresent()) {
             // A new desktop proves the password by itself.
             boolean awaitsLogon = owners.admitted(ticket, result, now)
                     && presence.desktop(session).isPresent();
@@ -217,6 +222,9 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
     void observed(List<ObservedSession> sessions) {
         idle.observed(sessions, this::entries);
         notices.observed(clock.sinceBoot());
+        if (source.hasDesktopsOnly()) {
+            ends().observed(entries(), source::takeCrash);
+        }
         if (xrdp.isPresent()) {
             owners.observed(sessions, clock.sinceBoot());
             launches.update(clock.sinceBoot());

@@ -103,7 +103,8 @@ class AgentHealthTest {
             LogonAnswers logons = new LogonAnswers(
                     xrdp.certificate(fixture::now), Optional.of(accounts), Optional.empty(), Optional.empty(), false);
             fixture.startAnewWith(
-                    new HealthCheck("any", Duration.ofDays(1), DOWN, () -> result), Optional.of(logons.withXrdp()));
+                    new HealthCheck("any", Duration.ofDays(1), DOWN, () -> result),
+                    Optional.of(logons.with(logon -> {})));
             fixture.awaitLease();
             fixture.answerRedemptions(FakeBroker.entryFor("alice"));
             Entry.Granted entry = (Entry.Granted) fixture.admit(AgentFixture.ticket(100));

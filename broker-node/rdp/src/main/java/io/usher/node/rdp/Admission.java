@@ -1,6 +1,7 @@
 package io.usher.node.rdp;
 
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The decision whether a client may enter a host. */
 public sealed interface Admission {
@@ -17,8 +18,10 @@ public sealed interface Admission {
      * The client goes to an RDP server at a Unix socket instead of the session host.
      *
      * @param session session that it sees, for the log
+     * @param token the routing token that the server gets; empty for none
      */
-    record ToSocket(String session, Path socket, ConnectionListener listener) implements Admission {}
+    record ToSocket(String session, Path socket, Optional<String> token, ConnectionListener listener)
+            implements Admission {}
 
     /**
      * The client may not enter.

@@ -3,6 +3,7 @@ package io.usher.node.rdp;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
@@ -67,13 +68,30 @@ public final class FirstPacket {
         return ByteBufUtil.getBytes(new FirstPacket(0, new Routing.None(), negotiation).routed(Optional.of(ticket)));
     }
 
+    /** Parses a packet that has arrived whole. */
+    public static FirstPacket parse(byte[] bytes) throws ProtocolException {
+        if (FirstPacketParser.parse(Unpooled.wrappedBuffer(bytes)) instanceof FirstPacketParsing.Parsed parsed) {
+            return parsed.packet();
+        }
+        throw new ProtocolException("expected an X.224 connection request");
+    }
+
+    public Optional<String> token() {
+        return routing instanceof Routing.Token(String text) ? Optional.of(text) : Optional.empty();
+    }
+
+    /** Returns the flags of the security protocols that the client offers. */
+    public int protocols() {
+        return negotiation.length == 0 ? 0 : Unpooled.wrappedBuffer(negotiation).getIntLE(PROTOCOLS);
+    }
+
     Routing routing() {
         return routing;
     }
 
     /** Whether the client offers TLS, with or without a logon before the desktop (NLA). */
     boolean offersTls() {
-        return negotiation.length > 0 && (negotiation[PROTOCOLS] & TLS_OR_CREDSSP) != 0;
+        return (protocols() & TLS_OR_CREDSSP) != 0;
     }
 
     /**

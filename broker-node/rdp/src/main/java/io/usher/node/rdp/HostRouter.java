@@ -69,7 +69,7 @@ public final class HostRouter implements Router {
                     new Witness(admitted.listener()));
         }
         if (admission instanceof Admission.ToSocket local) {
-            Direction.Way way = new Direction.Way(List.of(Sockets.at(local.socket())), Optional.empty());
+            Direction.Way way = new Direction.Way(List.of(Sockets.at(local.socket())), local.token());
             return new Direction.To(local.session(), way, local.listener());
         }
         return new Direction.Away(((Admission.Refused) admission).reason(), "");

@@ -226,7 +226,7 @@ class AutomaticUpgradeTest {
     }
 
     private void register(String host, String version) {
-        var capabilities = new HostCapabilities(false, false, Optional.empty(), Optional.of(version), true);
+        var capabilities = new HostCapabilities(false, false, Optional.empty(), Optional.of(version), true, false);
         api.broker.apply(new RegisterHost(
                 new HostId(host),
                 new PoolId("office"),

@@ -29,6 +29,9 @@ final class AgentChecks {
         if (isSource(AgentOptions.SourceKind.COMMAND)) {
             commands();
         }
+        if (isSource(AgentOptions.SourceKind.GNOME) && !settings.isGiven(AgentOptions.DOOR_LISTEN)) {
+            complaints.missing(AgentOptions.DOOR_LISTEN.key(), "source 'gnome' requires it, for example 0.0.0.0:3389");
+        }
         endOutsideLease();
         for (Option<List<String>> program : List.of(AgentOptions.COUNTERS_PROGRAM, AgentOptions.HEALTH_PROGRAM)) {
             settings.find(program)

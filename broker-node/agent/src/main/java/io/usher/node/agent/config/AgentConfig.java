@@ -75,7 +75,13 @@ public record AgentConfig(
      * @param pamService the PAM service that checks them
      * @param reusesPassword whether a new desktop gets the typed password instead of a one-time password
      */
-    public record Logon(boolean checksPasswords, String pamService, boolean reusesPassword) {}
+    public record Logon(boolean checksPasswords, String pamService, boolean reusesPassword) {
+
+        /** Returns the PAM service that checks passwords for portals; empty if the host checks none. */
+        public Optional<String> checkingService() {
+            return Optional.of(pamService).filter(service -> checksPasswords);
+        }
+    }
 
     /**
      * Health checks.
@@ -96,6 +102,12 @@ public record AgentConfig(
 
         /** The xrdp of this machine. */
         record Xrdp() implements Source {}
+
+        /** The GNOME desktops that the agent starts on this machine. */
+        record Gnome() implements Source {
+            /** Of the package usher-host-gnome. */
+            public static final String PAM_SERVICE = "usher-desktop";
+        }
 
         /** The systemd-logind of this machine. */
         record Logind() implements Source {}

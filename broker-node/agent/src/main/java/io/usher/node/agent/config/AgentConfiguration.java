@@ -87,18 +87,28 @@ public final class AgentConfiguration implements Configuration<AgentConfig> {
                 settings.get(AgentOptions.END_OUTSIDE_LEASE),
                 new AgentConfig.Logon(
                         settings.get(AgentOptions.CHECK_PASSWORDS),
-                        settings.get(AgentOptions.PAM_SERVICE),
+                        pamService(settings),
                         settings.get(AgentOptions.REUSE_PASSWORD)),
                 health(settings),
                 settings.get(AgentOptions.LOG_LEVEL));
     }
 
+    private static String pamService(Settings settings) {
+        return isGnome(settings) && !settings.isGiven(AgentOptions.PAM_SERVICE)
+                ? AgentConfig.Source.Gnome.PAM_SERVICE
+                : settings.get(AgentOptions.PAM_SERVICE);
+    }
+
+    private static boolean isGnome(Settings settings) {
+        return settings.get(AgentOptions.SOURCE) == AgentOptions.SourceKind.GNOME;
+    }
+
     private static AgentConfig.Health health(Settings settings) {
-        boolean isXrdp = settings.get(AgentOptions.SOURCE) == AgentOptions.SourceKind.XRDP;
+        boolean hasDesktops = isGnome(settings) || settings.get(AgentOptions.SOURCE) == AgentOptions.SourceKind.XRDP;
         return new AgentConfig.Health(
                 settings.get(AgentOptions.HEALTH_INTERVAL),
                 settings.find(AgentOptions.HEALTH_DIRECTORIES)
-                        .orElse(isXrdp ? List.of(Path.of("/home"), Path.of("/tmp")) : List.of()),
+                        .orElse(hasDesktops ? List.of(Path.of("/home"), Path.of("/tmp")) : List.of()),
                 settings.get(AgentOptions.HEALTH_MIN_FREE),
                 settings.find(AgentOptions.HEALTH_PROGRAM));
     }
@@ -125,6 +135,7 @@ public final class AgentConfiguration implements Configuration<AgentConfig> {
     private static AgentConfig.Source source(Settings settings) {
         return switch (settings.get(AgentOptions.SOURCE)) {
             case XRDP -> new AgentConfig.Source.Xrdp();
+            case GNOME -> new AgentConfig.Source.Gnome();
             case LOGIND -> new AgentConfig.Source.Logind();
             case UTMP -> new AgentConfig.Source.Utmp();
             case COMMAND ->

@@ -15,6 +15,7 @@ final class AgentOptions {
     /** The kinds of sources. */
     enum SourceKind {
         XRDP,
+        GNOME,
         LOGIND,
         UTMP,
         COMMAND,
@@ -82,7 +83,7 @@ final class AgentOptions {
             OptionTypes.ADDRESS,
             new Address("127.0.0.1", 3390),
             "Address of the RDP server (such as xrdp) to which the agent's RDP listener forwards",
-            "clients. Block all other access to it.");
+            "clients. Block all other access to it. Not used with the source gnome.");
     static final Option<Boolean> DOOR_WITHOUT_TLS = Option.withDefault(
             "door.allow-without-tls",
             OptionTypes.BOOLEAN,
@@ -94,9 +95,10 @@ final class AgentOptions {
             "source",
             OptionTypes.choice("SOURCE", SourceKind.class),
             SourceKind.XRDP,
-            "Where the agent finds sessions: xrdp (the xrdp on this machine), logind (every logon that",
-            "systemd-logind knows), utmp (logons on machines without logind), command (the programs in",
-            "the commands options), or simulate (sessions that exist only in the agent, for testing).");
+            "Where the agent finds sessions: xrdp (the xrdp on this machine), gnome (the GNOME desktops",
+            "that it starts itself), logind (every logon that systemd-logind knows), utmp (logons on",
+            "machines without logind), command (the programs in the commands options), or simulate",
+            "(sessions that exist only in the agent, for testing).");
     static final Option<List<String>> COMMANDS_LIST = Option.optional(
             "commands.list",
             OptionTypes.COMMAND,
@@ -170,7 +172,7 @@ final class AgentOptions {
             "['/home', '/tmp']",
             "Directories whose file systems have to be mounted, respond, be writable and have free",
             "space. All but those named tmp count as holding home folders. The default is /home and",
-            "/tmp with the source xrdp, and none otherwise.");
+            "/tmp with the sources xrdp and gnome, and none otherwise.");
     static final Option<Long> HEALTH_MIN_FREE = Option.withDefault(
             "health.min-free",
             OptionTypes.bytes(0, 1L << 40),
@@ -197,7 +199,7 @@ final class AgentOptions {
             OptionTypes.IDENTIFIER_TEXT,
             "xrdp-sesman",
             "PAM service (a file in /etc/pam.d) that checks passwords for portals. Use the same one as",
-            "the RDP server.");
+            "the RDP server. With the source gnome, the default is usher-desktop.");
     static final Option<Boolean> REUSE_PASSWORD = Option.withDefault(
             "logon.reuse-password",
             OptionTypes.BOOLEAN,

@@ -1,11 +1,6 @@
 package io.usher.node.agent.health;
 
 import io.usher.node.agent.config.AgentConfig;
-import io.usher.node.agent.launch.HelperSetup;
-import io.usher.node.agent.logon.XrdpExtras;
-import io.usher.node.agent.session.ServerVerifier;
-import io.usher.node.agent.session.SessionSource;
-import io.usher.node.agent.session.XrdpPorts;
 import io.usher.node.process.BootClock;
 import io.usher.node.telemetry.BuildVersion;
 import io.usher.proto.v1.HostCheckResult;
@@ -29,33 +24,25 @@ public record HostChecks(HealthMonitor monitor, Map<String, Supplier<List<Step>>
     /** Shorter than the broker's timeout. */
     private static final long REPORT_MILLIS = 4_000;
 
-    /** Without an RDP listener the agent does not know the RDP server, and the host may serve another protocol. */
-    public static HostChecks ofThisMachine(
-            AgentConfig config, SessionSource sessions, ServerVerifier verifier, BootClock clock) {
-        AgentConfig.Health health = config.health();
-        boolean isXrdp = config.source() instanceof AgentConfig.Source.Xrdp;
+    /**
+     * What depends on the kind of host.
+     *
+     * @param features further parts of the report, by name; each may block
+     */
+    public record OfKind(List<HealthCheck> checks, Map<String, Supplier<List<Step>>> features) {}
+
+    public static HostChecks ofThisMachine(AgentConfig.Health health, OfKind own, BootClock clock) {
         List<HealthCheck> checks = new ArrayList<>();
         if (!health.directories().isEmpty()) {
             checks.add(new MountCheck(Path.of("/"), health.directories()).check());
         }
-        config.door().ifPresent(door -> checks.add(RdpServerCheck.of(door.sessionHost(), verifier, health.interval())));
-        if (isXrdp) {
-            checks.add(SesmanCheck.of(
-                    new XrdpPorts()::sesmanAddresses, () -> sessions.xrdp().hasSessionManager(), health.interval()));
-            SetupCheck.of(SetupCheck.MARKER, HelperSetup.ofThisMachine()::isStartedByXrdp, health.interval())
-                    .ifPresent(checks::add);
-            checks.add(RestartCheck.of(() -> sessions.xrdp().daemons(), health.interval()));
-        }
+        checks.addAll(own.checks());
         health.directories().forEach(directory -> checks.add(DiskCheck.of(directory, health.minFreeBytes())));
         health.program().ifPresent(program -> checks.add(ProgramCheck.of(program, health.interval())));
         HealthMonitor monitor = new HealthMonitor(checks, clock);
         // Users come with the first inventory, so that one has to know about the mounts.
         monitor.runFirst(MountCheck.NAME);
-        return new HostChecks(
-                monitor,
-                isXrdp
-                        ? new XrdpFeatures(new XrdpExtras(Path.of("/")), HelperSetup.ofThisMachine(), sessions).parts()
-                        : Map.of());
+        return new HostChecks(monitor, own.features());
     }
 
     /** Runs everything now. Does not block. */

@@ -1,6 +1,7 @@
 package io.usher.node.agent.health;
 
 import io.usher.node.agent.session.SessionSourceException;
+import io.usher.proto.v1.HostCheckResult.Step;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -26,6 +27,16 @@ final class RealtimeKit {
     }
 
     private RealtimeKit() {}
+
+    /** Returns the step of the report for a host that has a sound server. */
+    static Step sound(Runner runner) {
+        return hangs(runner)
+                ? HostChecks.warning(
+                        "sound",
+                        "rtkit does not answer, so a new session has no sound for 30 seconds",
+                        "run 'systemctl mask rtkit-daemon' on the host")
+                : HostChecks.ok("sound", "available");
+    }
 
     /** Any other error, as for a masked service, reaches the sound server at once. */
     static boolean hangs(Runner runner) {

@@ -11,8 +11,10 @@ import io.usher.node.agent.session.SessionSource;
 import io.usher.node.agent.session.SessionSourceException;
 import io.usher.node.agent.session.XIdleTime;
 import io.usher.node.agent.session.XrdpConfiguration;
+import io.usher.node.agent.session.XrdpPorts;
 import io.usher.proto.v1.HostCheckResult.Step;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +24,20 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What an xrdp host offers beyond a logon. Nothing here affects its health. */
-record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource sessions) {
+public record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource sessions) {
 
     private static final BoundedCommand BRIEF = new BoundedCommand(Duration.ofSeconds(2), 64 << 10);
+
+    /** Returns the checks of this machine's xrdp, beside those of its RDP port. */
+    public static HostChecks.OfKind withChecks(List<HealthCheck> ofPort, SessionSource sessions, Duration interval) {
+        HelperSetup helper = HelperSetup.ofThisMachine();
+        List<HealthCheck> checks = new ArrayList<>(ofPort);
+        checks.add(SesmanCheck.of(
+                new XrdpPorts()::sesmanAddresses, () -> sessions.xrdp().hasSessionManager(), interval));
+        SetupCheck.of(SetupCheck.MARKER, helper::isStartedByXrdp, interval).ifPresent(checks::add);
+        checks.add(RestartCheck.of(() -> sessions.xrdp().daemons(), interval));
+        return new HostChecks.OfKind(checks, new XrdpFeatures(new XrdpExtras(Path.of("/")), helper, sessions).parts());
+    }
 
     /** Returns parts that can run side by side, by name. Each blocks while it reads files and runs programs. */
     Map<String, Supplier<List<Step>>> parts() {
@@ -86,12 +99,7 @@ record XrdpFeatures(XrdpExtras extras, HelperSetup helper, SessionSource session
             return feature(
                     "sound", Optional.of("with xrdp 0.10 or newer, install pipewire-audio and pipewire-module-xrdp"));
         }
-        return RealtimeKit.hangs(BRIEF::failureOf)
-                ? HostChecks.warning(
-                        "sound",
-                        "rtkit does not answer, so a new session has no sound for 30 seconds",
-                        "run 'systemctl mask rtkit-daemon' on the host")
-                : feature("sound", Optional.empty());
+        return RealtimeKit.sound(BRIEF::failureOf);
     }
 
     private static boolean isGroup(String name) {

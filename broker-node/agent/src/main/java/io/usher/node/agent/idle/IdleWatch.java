@@ -62,7 +62,8 @@ public final class IdleWatch {
         Map<String, IdleDesktop> before = Map.copyOf(desktops);
         desktops.clear();
         for (ObservedSession session : sessions) {
-            if (!timeout.isZero() && session.display().isPresent() && session.state() != ObservedState.DISCONNECTED) {
+            boolean isDesktop = session.display().isPresent() || source.hasDesktopsOnly();
+            if (!timeout.isZero() && isDesktop && session.state() != ObservedState.DISCONNECTED) {
                 desktops.put(
                         session.key(),
                         Objects.requireNonNullElseGet(

@@ -6,8 +6,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -21,6 +24,9 @@ public final class SessionEnds {
     private final List<Ending> endings = new ArrayList<>();
     private final SequencedSet<String> crashed = new LinkedHashSet<>();
 
+    /** The sessions/{session} of the previous observation, by key. */
+    private Map<String, String> observed = Map.of();
+
     private record Ending(String session, HelperConnection helper, Duration deadline) {}
 
     SessionEnds() {}
@@ -33,6 +39,21 @@ public final class SessionEnds {
     /** sessions/{session} has an X server, so an earlier crash is not what will end it. */
     void running(String session) {
         crashed.remove(session);
+    }
+
+    /** Takes the sessions of a host whose source knows by itself, by their keys, which have crashed. */
+    public void observed(List<InventoryEntry> entries, Predicate<String> hasCrashed) {
+        Map<String, String> present = new TreeMap<>();
+        entries.stream()
+                .filter(entry -> !entry.getSession().isEmpty())
+                .forEach(entry -> present.put(entry.getKey(), entry.getSession()));
+        present.values().forEach(this::running);
+        observed.forEach((key, session) -> {
+            if (!present.containsKey(key) && hasCrashed.test(key)) {
+                crashed.add(session);
+            }
+        });
+        observed = present;
     }
 
     /** Takes the reports of helpers that have ended, and returns whether no other is still expected to. */

@@ -47,12 +47,12 @@ public final class LogonAnswers {
 
     private static final int REMEMBERED_SIGN_INS = 10_000;
 
-    private final SessionHostCertificate certificate;
+    private final ServerCertificate certificate;
     private final Optional<Accounts> accounts;
     private final Optional<Passwords> passwords;
     private final Optional<OneTimePasswords> oneTimePasswords;
     private final boolean reusesPassword;
-    private final Optional<XrdpExtras> xrdp;
+    private final Optional<RdpServerTraits> server;
 
     /** Whether this host accepted the password of a sign-in from another pool, by sign-in and account. */
     private final Cache<List<String>, Boolean> verdicts =
@@ -71,7 +71,7 @@ public final class LogonAnswers {
      * @param reusesPassword whether a new desktop gets the typed password instead of a one-time password
      */
     public LogonAnswers(
-            SessionHostCertificate certificate,
+            ServerCertificate certificate,
             Optional<Accounts> accounts,
             Optional<Passwords> passwords,
             Optional<OneTimePasswords> oneTimePasswords,
@@ -80,13 +80,13 @@ public final class LogonAnswers {
     }
 
     private LogonAnswers(
-            SessionHostCertificate certificate,
+            ServerCertificate certificate,
             Optional<Accounts> accounts,
             Optional<Passwords> passwords,
             Optional<OneTimePasswords> oneTimePasswords,
             boolean reusesPassword,
-            Optional<XrdpExtras> xrdp) {
-        this.xrdp = xrdp;
+            Optional<RdpServerTraits> server) {
+        this.server = server;
         this.certificate = certificate;
         this.accounts = accounts;
         this.passwords = passwords;
@@ -95,25 +95,30 @@ public final class LogonAnswers {
     }
 
     /** For a host of which only the address is known. */
-    public static LogonAnswers withoutAccounts(SessionHostCertificate certificate) {
+    public static LogonAnswers withoutAccounts(ServerCertificate certificate) {
         return new LogonAnswers(certificate, Optional.empty(), Optional.empty(), Optional.empty(), true);
     }
 
     /**
      * For this machine, with as much as it allows.
      *
+     * @param desktopService the PAM service of its desktops
      * @param pamService checks passwords; empty if the host checks none
      */
     public static LogonAnswers ofThisMachine(
-            SessionHostCertificate certificate, Optional<String> pamService, boolean reusesPassword, BootClock clock) {
+            ServerCertificate certificate,
+            String desktopService,
+            Optional<String> pamService,
+            boolean reusesPassword,
+            BootClock clock) {
         try {
-            NssAccounts accounts = new NssAccounts();
+            NssAccounts accounts = new NssAccounts(desktopService);
             if (!accounts.isRoot()) {
                 LOG.info("this host cannot check or create passwords for portals: the agent does not run as root");
                 return new LogonAnswers(certificate, Optional.of(accounts), Optional.empty(), Optional.empty(), true);
             }
             OneTimePasswords once = new OneTimePasswords(
-                    Path.of("/run/usher-agent/one-time-passwords"), Path.of("/etc/pam.d", PamRule.SERVICE), clock);
+                    Path.of("/run/usher-agent/one-time-passwords"), Path.of("/etc/pam.d", desktopService), clock);
             return new LogonAnswers(
                     certificate,
                     Optional.of(accounts),
@@ -128,15 +133,9 @@ public final class LogonAnswers {
         }
     }
 
-    /** The same for a host whose desktops are those of xrdp on this machine. */
-    public LogonAnswers withXrdp() {
-        return new LogonAnswers(
-                certificate,
-                accounts,
-                passwords,
-                oneTimePasswords,
-                reusesPassword,
-                Optional.of(new XrdpExtras(Path.of("/"))));
+    /** The same for a host whose RDP server is known, and on this machine. */
+    public LogonAnswers with(RdpServerTraits known) {
+        return new LogonAnswers(certificate, accounts, passwords, oneTimePasswords, reusesPassword, Optional.of(known));
     }
 
     private static Optional<Passwords> pam(String service) {
@@ -188,7 +187,7 @@ public final class LogonAnswers {
 
     /** Finds out what this host lacks for a user's logon. Does not block. */
     public CompletionStage<LogonCause> lacking(String user, NameForm names) {
-        return xrdp.isEmpty() || accounts.isEmpty()
+        return server.isEmpty() || accounts.isEmpty()
                 ? CompletableFuture.completedFuture(LogonCause.LOGON_CAUSE_UNSPECIFIED)
                 : preparing
                         .submit(NameForm.lowerCase(user), () -> lookUp(user, names))
@@ -261,7 +260,7 @@ public final class LogonAnswers {
     }
 
     private boolean lacksHome(Account account) throws IOException {
-        return xrdp.isPresent() && accounts.orElseThrow().lacksHome(account);
+        return server.isPresent() && accounts.orElseThrow().lacksHome(account);
     }
 
     private Answer.Builder accepted(Account account) throws IOException {
@@ -290,8 +289,8 @@ public final class LogonAnswers {
         if (accounts.isEmpty()) {
             logon.setHostName(certificate.host());
         }
-        if (xrdp.isPresent()) {
-            xrdp.get().describe(logon.setLacksAccount(accounts.isPresent() && account.isEmpty()));
+        if (server.isPresent()) {
+            server.get().describe(logon.setLacksAccount(accounts.isPresent() && account.isEmpty()));
         }
         if (account.isPresent()) {
             // The session host runs PAM's account check itself, but that ignores a locked password.
@@ -302,7 +301,7 @@ public final class LogonAnswers {
                 return locked();
             }
             logon.setLacksHome(desktopOwner.isEmpty() && lacksHome(account.get()));
-            logon.setLacksGroup(xrdp.isPresent() && !xrdp.get().admits(account.get(), accounts.get()));
+            logon.setLacksGroup(server.isPresent() && !server.get().admits(account.get(), accounts.get()));
             Optional<Boolean> isProven = isProven(question, account.get(), names);
             logon.setPasswordRefused(!isProven.orElse(true));
             boolean replacesPassword = isProven.orElse(false) && (desktopOwner.isPresent() || !reusesPassword);

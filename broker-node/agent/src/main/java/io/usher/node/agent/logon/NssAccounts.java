@@ -50,6 +50,7 @@ final class NssAccounts implements Accounts {
     /** More than struct passwd, group and spwd have. All begin with two pointers, the first one to the name. */
     private static final int STRUCT_BYTES = 128;
 
+    private final String desktopService;
     private final NativeLibrary libc = NativeLibrary.getInstance(Platform.C_LIBRARY_NAME);
 
     /** A host may join its domain while the agent runs. */
@@ -58,6 +59,11 @@ final class NssAccounts implements Accounts {
 
     private interface StructReader<T> {
         T read(Pointer struct);
+    }
+
+    /** @param desktopService the PAM service of the host's desktops */
+    NssAccounts(String desktopService) {
+        this.desktopService = desktopService;
     }
 
     /** Whether this process runs as root. */
@@ -138,7 +144,8 @@ final class NssAccounts implements Accounts {
         // Java cannot name other folders in every locale.
         Optional<Path> missing =
                 home.filter(CharMatcher.ascii()::matchesAllOf).map(Path::of).filter(Files::notExists);
-        return missing.isPresent() && !new PamSessions(Path.of("/etc/pam.d")).mayCreateHome(isCreatable(missing.get()));
+        return missing.isPresent()
+                && !new PamSessions(Path.of("/etc/pam.d"), desktopService).mayCreateHome(isCreatable(missing.get()));
     }
 
     /** NFS leaves the check of access to the server, so that it shows whether root is squashed. */

@@ -7,11 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The session modules that PAM runs for xrdp.
+ * The session modules that PAM runs for a desktop.
  *
  * @param directory usually {@code /etc/pam.d}
  */
-record PamSessions(Path directory) {
+record PamSessions(Path directory, String desktopService) {
     private static final int MAX_DEPTH = 8;
     private static final Pattern INCLUDE =
             Pattern.compile("\\s*(?:@include|-?session\\s+(?:include|substack))\\s+(\\S+).*");
@@ -32,7 +32,7 @@ record PamSessions(Path directory) {
      * @param isCreatable whether root can create it, which a file server that squashes root does not allow
      */
     boolean mayCreateHome(boolean isCreatable) throws IOException {
-        return mayCreateHome(PamRule.SERVICE, isCreatable, 0);
+        return mayCreateHome(desktopService, isCreatable, 0);
     }
 
     private boolean mayCreateHome(String service, boolean isCreatable, int depth) throws IOException {

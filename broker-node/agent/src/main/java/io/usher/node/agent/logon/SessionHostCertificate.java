@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * The certificate that a session host shows, learned by connecting to it as a client would. It is remembered for a
  * while, since xrdp forks for each connection. Thread-safe.
  */
-public final class SessionHostCertificate {
+public final class SessionHostCertificate implements ServerCertificate {
 
     static final Duration REMEMBERED = Duration.ofSeconds(45);
 
@@ -55,12 +55,14 @@ public final class SessionHostCertificate {
         this.clock = clock;
     }
 
-    String host() {
+    @Override
+    public String host() {
         return host;
     }
 
-    /** Returns the SHA-256 of the certificate. Callers at the same time share one connection, and its thread. */
-    synchronized CompletableFuture<byte[]> sha256() {
+    /** Callers at the same time share one connection, and its thread. */
+    @Override
+    public synchronized CompletableFuture<byte[]> sha256() {
         Duration now = clock.sinceBoot();
         if (latest.isCompletedExceptionally() || now.minus(askedAt).compareTo(REMEMBERED) > 0) {
             CompletableFuture<byte[]> next = new CompletableFuture<>();

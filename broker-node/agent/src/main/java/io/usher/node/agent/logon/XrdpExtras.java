@@ -17,13 +17,14 @@ import java.util.stream.Stream;
  *
  * @param root of the machine
  */
-public record XrdpExtras(Path root) {
+public record XrdpExtras(Path root) implements RdpServerTraits {
 
     /** Distributions add security fixes to old versions, so only the module itself shows whether it has this check. */
     private static final String TILE_CHECK = "server_paint_rect_shmfd: bad geometry";
 
     /** Looks each time, so that installing a package needs no restart. */
-    void describe(PrepareLogonResponse.Builder logon) throws IOException {
+    @Override
+    public void describe(PrepareLogonResponse.Builder logon) throws IOException {
         XrdpConfiguration settings = XrdpConfiguration.read(root);
         XrdpGraphics graphics = XrdpGraphics.of(root, settings);
         logon.setLacksFuse(!hasFuse() || !settings.allowsFuse())
@@ -34,7 +35,8 @@ public record XrdpExtras(Path root) {
     }
 
     /** Whether xrdp's group check lets an account pass. To a client, its refusal looks like a wrong password. */
-    boolean admits(Accounts.Account account, Accounts accounts) throws IOException {
+    @Override
+    public boolean admits(Accounts.Account account, Accounts accounts) throws IOException {
         XrdpConfiguration settings = XrdpConfiguration.read(root);
         Optional<String> named = settings.userGroup();
         Optional<String> group = named.isEmpty() ? named : accounts.group(named.get());

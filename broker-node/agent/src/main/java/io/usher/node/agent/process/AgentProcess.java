@@ -7,29 +7,17 @@ import io.usher.node.agent.AgentQuestions;
 import io.usher.node.agent.AgentSettings;
 import io.usher.node.agent.AgentStatus;
 import io.usher.node.agent.AgentThreads;
-import io.usher.node.agent.XrdpHost;
 import io.usher.node.agent.catalog.ApplicationAnswers;
 import io.usher.node.agent.config.AgentConfig;
 import io.usher.node.agent.health.HostChecks;
-import io.usher.node.agent.health.XrdpSettingsCheck;
-import io.usher.node.agent.launch.HelperSetup;
 import io.usher.node.agent.load.KernelLoadSource;
 import io.usher.node.agent.load.LoadSource;
 import io.usher.node.agent.load.LoginCounter;
 import io.usher.node.agent.load.ProgramCounters;
-import io.usher.node.agent.logon.LogonAnswers;
-import io.usher.node.agent.logon.SessionHostCertificate;
 import io.usher.node.agent.print.PrintLimits;
-import io.usher.node.agent.session.ExternalSessionSource;
 import io.usher.node.agent.session.LogindSessionSource;
 import io.usher.node.agent.session.RebootCommandSource;
-import io.usher.node.agent.session.ServerVerifier;
-import io.usher.node.agent.session.SesmanFile;
 import io.usher.node.agent.session.SessionSource;
-import io.usher.node.agent.session.UtmpSessionSource;
-import io.usher.node.agent.session.XrdpPorts;
-import io.usher.node.agent.session.XrdpSessionSource;
-import io.usher.node.agent.shadow.Shadows;
 import io.usher.node.agent.slice.UserSlices;
 import io.usher.node.config.Address;
 import io.usher.node.config.ClientTls;
@@ -41,13 +29,13 @@ import io.usher.node.process.ShutdownSignal;
 import io.usher.node.rdp.AcceptedClients;
 import io.usher.node.rdp.ListenerSettings;
 import io.usher.node.rdp.RdpListener;
+import io.usher.node.rdp.TicketPolicy;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.node.wire.BrokerSecurity;
 import io.usher.node.wire.LocalAddress;
 import io.usher.node.wire.ServiceManager;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -68,6 +56,7 @@ public final class AgentProcess implements AutoCloseable {
     private final Agent agent;
     private final Optional<RdpListener> listener;
     private final Optional<UserSlices> slices;
+    private final HostKind kind;
 
     private AgentProcess(
             AgentThreads threads,
@@ -75,13 +64,15 @@ public final class AgentProcess implements AutoCloseable {
             LoadSource load,
             Agent agent,
             Optional<RdpListener> listener,
-            Optional<UserSlices> slices) {
+            Optional<UserSlices> slices,
+            HostKind kind) {
         this.threads = threads;
         this.connections = connections;
         this.load = load;
         this.agent = agent;
         this.listener = listener;
         this.slices = slices;
+        this.kind = kind;
     }
 
     /**
@@ -96,7 +87,7 @@ public final class AgentProcess implements AutoCloseable {
             serve(config, hosts, hosts.connections());
         } else {
             AgentProcess process = start(config);
-            if (config.source() instanceof AgentConfig.Source.Xrdp) {
+            if (process.kind.hasPrinter()) {
                 PrintLimits.start();
             }
             serve(config, process, process.connections);
@@ -122,24 +113,21 @@ public final class AgentProcess implements AutoCloseable {
         BrokerConnections connections = security(config).connections("usher-agent");
         AgentThreads threads = AgentThreads.start();
         try {
-            SessionSource own = sessions(config, clock);
+            HostKind kind = HostKind.of(config, clock);
+            SessionSource own =
+                    new RebootCommandSource(kind.sessions(), config.host().rebootCommand(), REBOOT_TIME_LIMIT);
             Optional<UserSlices> slices = isSessionHost(config) ? UserSlices.start(own, clock) : Optional.empty();
             SessionSource sessions = slices.map(UserSlices::sessions).orElse(own);
             Agent.Parts parts =
-                    new Agent.Parts(sessions, load, clock, connections, questions(config, sessions, slices, clock));
-            Agent agent = new Agent(settings(config), parts, threads);
+                    new Agent.Parts(sessions, load, clock, connections, questions(config, kind, slices, clock));
+            Agent agent = new Agent(settings(config, kind), parts, threads);
             Optional<RdpListener> listener = Optional.empty();
             if (config.door().isPresent()) {
-                listener = Optional.of(open(
-                        config.door().get(),
-                        new AgentTicketPolicy(agent, parts.questions().shadows(), verifier(config))));
+                listener = Optional.of(open(config.door().get(), kind.admitClients(agent)));
             }
             agent.start();
-            if (config.source() instanceof AgentConfig.Source.Xrdp && listener.isPresent()) {
-                XrdpSettingsCheck.logWarnings();
-            }
             LOG.info("the agent of host={} has started", config.host().id());
-            return new AgentProcess(threads, connections, load, agent, listener, slices);
+            return new AgentProcess(threads, connections, load, agent, listener, slices, kind);
         } catch (IOException e) {
             load.close();
             threads.close();
@@ -185,7 +173,7 @@ public final class AgentProcess implements AutoCloseable {
         return hosts;
     }
 
-    private static AgentSettings settings(AgentConfig config) {
+    private static AgentSettings settings(AgentConfig config, HostKind kind) {
         AgentConfig.Host host = config.host();
         AgentSettings.ProposedHost proposed = new AgentSettings.ProposedHost(
                 new HostId(host.id()), new PoolId(host.pool()), endpoint(config), host.weight(), host.maxSessions());
@@ -195,10 +183,7 @@ public final class AgentProcess implements AutoCloseable {
                 AgentSettings.Timing.DEFAULT,
                 config.endOutsideLease(),
                 config.brokersFile(),
-                config.source() instanceof AgentConfig.Source.Xrdp
-                        ? Optional.of(new XrdpHost(
-                                HelperSetup.ofThisMachine(), config.door().isPresent()))
-                        : Optional.empty(),
+                kind.xrdp(),
                 useRecord(config));
     }
 
@@ -229,37 +214,14 @@ public final class AgentProcess implements AutoCloseable {
     }
 
     private static AgentQuestions questions(
-            AgentConfig config, SessionSource sessions, Optional<UserSlices> slices, BootClock clock) {
+            AgentConfig config, HostKind kind, Optional<UserSlices> slices, BootClock clock) {
         return new AgentQuestions(
-                Optional.of(logons(config, clock)),
+                Optional.of(kind.logons()),
                 isSessionHost(config) ? Optional.of(ApplicationAnswers.of(System.getenv())) : Optional.empty(),
-                config.source() instanceof AgentConfig.Source.Xrdp
-                                && config.door().isPresent()
-                        ? Optional.of(Shadows.ofThisMachine(clock))
-                        : Optional.empty(),
-                Optional.of(HostChecks.ofThisMachine(config, sessions, verifier(config), clock)),
+                kind.shadows(),
+                Optional.of(HostChecks.ofThisMachine(config.health(), kind.checks(), clock)),
                 session -> {},
                 slices);
-    }
-
-    private static LogonAnswers logons(AgentConfig config, BootClock clock) {
-        Address server = config.door()
-                .map(AgentConfig.Door::sessionHost)
-                .orElse(config.host().endpoint());
-        LogonAnswers answers = LogonAnswers.ofThisMachine(
-                new SessionHostCertificate(server.host(), server.port(), clock, verifier(config)),
-                Optional.of(config.logon().pamService())
-                        .filter(service -> config.logon().checksPasswords()),
-                config.logon().reusesPassword(),
-                clock);
-        return config.source() instanceof AgentConfig.Source.Xrdp ? answers.withXrdp() : answers;
-    }
-
-    /** Another RDP server may rightly run as an ordinary user. */
-    private static ServerVerifier verifier(AgentConfig config) {
-        return config.source() instanceof AgentConfig.Source.Xrdp || Files.exists(SesmanFile.DEFAULT)
-                ? new XrdpPorts()
-                : ServerVerifier.NONE;
     }
 
     private static List<String> brokers(AgentConfig config) {
@@ -278,28 +240,7 @@ public final class AgentProcess implements AutoCloseable {
                 .orElse(kernel);
     }
 
-    private static SessionSource sessions(AgentConfig config, BootClock clock) {
-        return new RebootCommandSource(
-                sessions(config.source(), clock), config.host().rebootCommand(), REBOOT_TIME_LIMIT);
-    }
-
-    private static SessionSource sessions(AgentConfig.Source source, BootClock clock) {
-        if (source instanceof AgentConfig.Source.Command command) {
-            return new ExternalSessionSource(
-                    new ExternalSessionSource.Commands(
-                            command.list(), command.end(), command.disconnect(), command.reset(), command.message()),
-                    command.timeLimit());
-        }
-        if (source instanceof AgentConfig.Source.Logind) {
-            return new LogindSessionSource(clock);
-        }
-        if (source instanceof AgentConfig.Source.Utmp) {
-            return new UtmpSessionSource(clock);
-        }
-        return new XrdpSessionSource(clock);
-    }
-
-    private static RdpListener open(AgentConfig.Door place, AgentTicketPolicy policy) throws IOException {
+    private static RdpListener open(AgentConfig.Door place, TicketPolicy policy) throws IOException {
         ListenerSettings settings = new ListenerSettings(
                 new InetSocketAddress(place.listen().host(), place.listen().port()),
                 InetSocketAddress.createUnresolved(

@@ -2,6 +2,8 @@ package io.usher.node.agent.process;
 
 import io.usher.node.agent.Agent;
 import io.usher.node.agent.Entry;
+import io.usher.node.agent.gnome.GnomeFiles;
+import io.usher.node.agent.gnome.GnomeLogons;
 import io.usher.node.agent.session.HostConnection;
 import io.usher.node.agent.session.ServerVerifier;
 import io.usher.node.agent.shadow.Shadows;
@@ -23,8 +25,11 @@ import java.util.concurrent.Executors;
 /**
  * The ticket policy of a host's RDP listener: the agent checks each ticket and is notified of the connection's
  * progress.
+ *
+ * @param gnome takes the clients instead of the listener's session host
  */
-record AgentTicketPolicy(Agent agent, Optional<Shadows> shadows, ServerVerifier verifier) implements TicketPolicy {
+record AgentTicketPolicy(Agent agent, Optional<Shadows> shadows, ServerVerifier verifier, Optional<GnomeLogons> gnome)
+        implements TicketPolicy {
     /** The listener's throttle limits how many connections are verified at a time. */
     private static final Executor VERIFYING = Executors.newCachedThreadPool(DaemonThreads.numbered("agent-verify"));
 
@@ -56,7 +61,10 @@ record AgentTicketPolicy(Agent agent, Optional<Shadows> shadows, ServerVerifier 
             Ticket ticket = ((TicketDecoding.Decoded) TicketCodec.decode(token)).ticket();
             Visitor visitor = new Visitor(agent, granted, ticket, new CompletableFuture<>());
             agent.clients().connected(granted.session()).thenAccept(visitor.end()::complete);
-            return new Admission.Admitted(granted.session().toString(), visitor);
+            String session = granted.session().toString();
+            return gnome.<Admission>map(logons -> new Admission.ToSocket(
+                            session, GnomeFiles.RDP_SOCKET, Optional.of(logons.expect(ticket)), visitor))
+                    .orElseGet(() -> new Admission.Admitted(session, visitor));
         }
         return new Admission.Refused(((Entry.Denied) entry).reason());
     }

@@ -3,6 +3,7 @@ package io.usher.node.agent.session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A session source that passes every call on to another, unless it overrides it. */
@@ -29,6 +30,21 @@ public interface ForwardingSource extends SessionSource {
     @Override
     default Map<String, Duration> unserved() {
         return source().unserved();
+    }
+
+    @Override
+    default boolean hasDesktopsOnly() {
+        return source().hasDesktopsOnly();
+    }
+
+    @Override
+    default Optional<Duration> locked(String key) {
+        return source().locked(key);
+    }
+
+    @Override
+    default boolean takeCrash(String key) {
+        return source().takeCrash(key);
     }
 
     @Override

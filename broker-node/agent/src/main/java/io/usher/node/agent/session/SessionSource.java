@@ -3,6 +3,7 @@ package io.usher.node.agent.session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -50,6 +51,21 @@ public interface SessionSource {
      */
     default Map<String, Long> leaders() {
         return Map.of();
+    }
+
+    /** Whether each session is a whole desktop, of which a user has one, although it has no X server. */
+    default boolean hasDesktopsOnly() {
+        return false;
+    }
+
+    /** Returns when the user last locked the screen, as time since boot, if the source knows. Does not block. */
+    default Optional<Duration> locked(String key) {
+        return Optional.empty();
+    }
+
+    /** Returns, once, whether a session that has ended is known to have crashed. Does not block. */
+    default boolean takeCrash(String key) {
+        return false;
     }
 
     /** Returns the state of xrdp as of the last observation. Does not block. */

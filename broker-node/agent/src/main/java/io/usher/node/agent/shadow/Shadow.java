@@ -171,7 +171,7 @@ final class Shadow {
                 session(),
                 question.getHelper(),
                 question.getRequest().getControl());
-        return Optional.of(new Admission.ToSocket(session(), socket.get(), connection));
+        return Optional.of(new Admission.ToSocket(session(), socket.get(), Optional.empty(), connection));
     }
 
     synchronized boolean isAbandoned(Duration now) {

@@ -78,7 +78,8 @@ final class CleaningSource implements ForwardingSource {
         for (Tracked known : List.copyOf(tracked.values())) {
             boolean isGone = !leaders.containsKey(known.session.key());
             // What an SSH login leaves behind is its user's business.
-            if (known.cleanup.isForced() || (isGone && known.session.display().isPresent())) {
+            boolean isDesktop = known.session.display().isPresent() || source.hasDesktopsOnly();
+            if (known.cleanup.isForced() || (isGone && isDesktop)) {
                 start(known);
             }
             if (isGone && known.isOrdered && isCleaning(known)) {

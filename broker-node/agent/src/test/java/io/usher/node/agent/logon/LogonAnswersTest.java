@@ -299,7 +299,7 @@ class LogonAnswersTest {
 
     @Test
     void tellsOfAMissingHomeFolderAndALockedAccount() {
-        logons = logons.withXrdp();
+        logons = logons.with(new XrdpExtras(Path.of("/")));
         accounts.withoutHome.add("vera");
         accounts.locked.add("Otto");
 

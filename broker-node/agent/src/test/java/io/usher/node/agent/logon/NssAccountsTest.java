@@ -15,7 +15,7 @@ class NssAccountsTest {
     @Test
     void readsTheAccountsOfThisMachineThroughTheCLibrary() throws IOException {
         NameForm names = NameForm.distinct(new SiteDomain("corp.example", "").aliases());
-        NssAccounts real = new NssAccounts();
+        NssAccounts real = new NssAccounts(PamRule.SERVICE);
         Accounts.Account root = real.of("Root@corp.example", names).orElseThrow();
 
         assertThat(root).isEqualTo(new Accounts.Account("root", 0, 0));

@@ -25,7 +25,8 @@ class PamSessionsTest {
         Files.writeString(folder.resolve("xrdp-sesman"), "auth sufficient pam_exec.so x\n@include common-session\n");
         Files.writeString(folder.resolve("common-session"), "session [default=1] pam_permit.so\n" + line + "\n");
 
-        assertThat(new PamSessions(folder).mayCreateHome(true)).isEqualTo(mayCreate);
-        assertThat(new PamSessions(folder).mayCreateHome(false)).isEqualTo(ifSquashed);
+        assertThat(new PamSessions(folder, PamRule.SERVICE).mayCreateHome(true)).isEqualTo(mayCreate);
+        assertThat(new PamSessions(folder, PamRule.SERVICE).mayCreateHome(false))
+                .isEqualTo(ifSquashed);
     }
 }

@@ -1,16 +1,13 @@
 package io.usher.node.command.leave;
 
 import io.usher.node.command.setup.ClonedHost;
+import io.usher.node.command.setup.DesktopKind;
 import io.usher.node.command.setup.MachineFolders.Service;
-import io.usher.node.command.setup.PrintQueue;
-import io.usher.node.command.setup.SesmanFiles;
 import io.usher.node.command.setup.SetupStep;
-import io.usher.node.command.setup.XrdpCodecFile;
-import io.usher.node.command.setup.XrdpFiles;
-import io.usher.node.command.setup.XrdpPamFile;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** Takes this host out of its site. */
@@ -31,14 +28,7 @@ public final class HostLeaveCommand extends LeaveCommand {
     @Override
     List<SetupStep> steps() {
         List<SetupStep> steps = new ArrayList<>(List.of(stop()));
-        steps.addAll(SesmanFiles.of(folders(), programs()).uninstall());
-        steps.addAll(new XrdpFiles(folders(), programs()).restoreProxies());
-        steps.addAll(new XrdpFiles(folders(), programs()).restoreKeys());
-        steps.addAll(new XrdpFiles(folders(), programs()).removeHelperChannel());
-        steps.addAll(new XrdpCodecFile(folders()).restore());
-        steps.addAll(new PrintQueue(folders(), programs()).remove());
-        steps.add(new XrdpFiles(folders(), programs()).moveBack());
-        steps.add(XrdpPamFile.of(folders()).removeRule());
+        steps.addAll(DesktopKind.of(Optional.empty(), folders(), programs()).leave());
         SetupStep limits = new LiftedLimits(folders().root(), programs());
         if (!limits.isDone()) {
             steps.add(limits);

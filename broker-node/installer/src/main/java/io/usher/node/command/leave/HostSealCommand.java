@@ -3,7 +3,7 @@ package io.usher.node.command.leave;
 import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.option.Confirmation;
-import io.usher.node.command.setup.HostJoinCommand;
+import io.usher.node.command.setup.DesktopKind;
 import io.usher.node.command.setup.MacBindings;
 import io.usher.node.command.setup.MachineFolders;
 import io.usher.node.command.setup.MachineFolders.Service;
@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -29,7 +30,7 @@ import picocli.CommandLine.Mixin;
         name = "seal",
         description = {
             "Turn this machine into a template from which pools create hosts, and switch it off.",
-            "Run it as root. It sets up xrdp as 'usher host join' does, and deletes the machine's keys and ids. Each"
+            "Run it as root. It sets the machine up as 'usher host join' does, and deletes the machine's keys and ids. Each"
                     + " clone makes its own at its first boot, and joins the site."
         },
         footer = {"  usher host seal --dry-run", "  usher host seal"})
@@ -49,7 +50,8 @@ public final class HostSealCommand extends SetupCommand {
                     "systemd does not run here, or lacks " + FIRST_BOOT,
                     "install Usher's package in a running machine");
         }
-        List<SetupStep> steps = new ArrayList<>(HostJoinCommand.xrdpSteps(folders, programs()));
+        List<SetupStep> steps = new ArrayList<>(
+                DesktopKind.of(Optional.empty(), folders, programs()).join());
         steps.add(new StoppedService(new MachineService(Service.AGENT, folders, programs())));
         if (Files.exists(folders.configuration(Service.AGENT))) {
             steps.add(new SetAside(folders.configuration(Service.AGENT)));

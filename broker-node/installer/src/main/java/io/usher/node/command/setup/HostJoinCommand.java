@@ -4,7 +4,6 @@ import io.usher.node.cli.option.NameConverter;
 import io.usher.node.command.setup.JoinSite.Rejoin;
 import io.usher.node.command.setup.JoinSite.Written;
 import io.usher.node.command.setup.MachineFolders.Service;
-import io.usher.node.command.system.SystemPrograms;
 import io.usher.node.config.Address;
 import io.usher.node.enrollment.EnrollmentClient.JoinRequest;
 import io.usher.node.enrollment.EnrollmentClient.Joined;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Option;
         name = "join",
         description = {
             "Join this machine to a site as a session host.",
-            "Run it as root. It puts xrdp behind the agent, which admits only users with a ticket, and returns when"
+            "Run it as root. It puts xrdp or GNOME behind the agent, which admits only users with a ticket, and returns when"
                     + " the host is up. 'usher host leave' undoes it. If it fails or is interrupted, it is safe"
                     + " to run again."
         },
@@ -38,6 +37,12 @@ public final class HostJoinCommand extends JoinCommand {
             converter = NameConverter.PoolId.class,
             description = "Pool of the host, created if it does not exist. Required unless the token names it.")
     private Optional<String> pool = Optional.empty();
+
+    @Option(
+            names = "--desktop",
+            paramLabel = "KIND",
+            description = "What runs the desktops, on a machine that has both: xrdp or gnome.")
+    private Optional<DesktopKind.Name> desktop = Optional.empty();
 
     @Override
     protected SetupPlan plan() {
@@ -60,8 +65,9 @@ public final class HostJoinCommand extends JoinCommand {
         MachineFolders folders = folders();
         String id = id();
         Address endpoint = new Address(address(token), ServiceText.RDP_PORT);
-        Function<Joined, String> text = joined ->
-                new ServiceText(folders).agent(id, pool.or(joined::pool).orElse("POOL"), endpoint, joined.brokers());
+        DesktopKind kind = DesktopKind.of(desktop, folders, programs());
+        Function<Joined, String> text = joined -> new ServiceText(folders)
+                .agent(id, pool.or(joined::pool).orElse("POOL"), endpoint, joined.brokers(), kind);
         Written written = new Written(
                 name(),
                 text,
@@ -72,25 +78,9 @@ public final class HostJoinCommand extends JoinCommand {
                                 Optional.of(config.host().pool()))));
         List<SetupStep> steps = new ArrayList<>();
         steps.add(new JoinSite(folders, Service.AGENT, token, new JoinRequest(id, List.of(), pool), written));
-        steps.addAll(xrdpSteps(folders, programs()));
+        steps.addAll(kind.join());
         steps.add(start());
         return new SetupPlan(steps);
-    }
-
-    /** The part of a join that needs no site. */
-    public static List<SetupStep> xrdpSteps(MachineFolders folders, SystemPrograms programs) {
-        XrdpFiles xrdp = new XrdpFiles(folders, programs);
-        List<SetupStep> steps = new ArrayList<>(xrdp.correctKeys());
-        // Before xrdp restarts: a session manager that has only just started would end on the signal to reload.
-        steps.addAll(SesmanFiles.of(folders, programs).install());
-        steps.addAll(EnabledXrdp.ifNeeded(folders, programs));
-        steps.add(xrdp.moveAway());
-        steps.addAll(xrdp.disableProxies());
-        steps.addAll(xrdp.allowHelperChannel());
-        steps.addAll(new XrdpCodecFile(folders).tune());
-        steps.add(XrdpPamFile.of(folders).addRule());
-        steps.add(new PrintQueue(folders, programs).add());
-        return steps;
     }
 
     private SetupStep start() {
@@ -106,9 +96,6 @@ public final class HostJoinCommand extends JoinCommand {
                 .map(config -> config.host().pool())
                 .orElse("POOL");
         out.println();
-        out.println("The host is ready. To publish a desktop or an application:");
-        out.println("  usher resource create desktop --pool " + joined);
-        out.println(HostSetupCommand.publishApplication(joined));
-        new HelperPackages(programs()).report(out);
+        DesktopKind.of(desktop, folders(), programs()).advise(joined, out);
     }
 }

@@ -7,9 +7,7 @@ import io.usher.node.command.setup.MachineFolders.Service;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -33,19 +31,8 @@ public final class HostSetupCommand extends SetupCommand {
 
     @Override
     protected SetupPlan plan() {
-        SesmanFiles sesman = SesmanFiles.of(folders(), programs());
-        XrdpFiles xrdp = new XrdpFiles(folders(), programs());
-        PrintQueue printer = new PrintQueue(folders(), programs());
         if (undo) {
-            return new SetupPlan(Stream.of(
-                            printer.remove(),
-                            xrdp.removeHelperChannel(),
-                            xrdp.restoreProxies(),
-                            xrdp.restoreKeys(),
-                            new XrdpCodecFile(folders()).restore(),
-                            sesman.uninstall())
-                    .flatMap(List::stream)
-                    .toList());
+            return new SetupPlan(kind().undoUpdate());
         }
         Path configuration = folders().configuration(Service.AGENT);
         if (agent().door().isEmpty()) {
@@ -54,21 +41,11 @@ public final class HostSetupCommand extends SetupCommand {
                     "clients do not connect through the agent, so it cannot know what they open",
                     "set door.listen in " + configuration + ", as the manual's page on hosts describes");
         }
-        if (!Files.exists(sesman.file())) {
-            throw refused(
-                    ExitCode.CONFLICT, sesman.file() + " does not exist", "install xrdp, and run the command again");
-        }
-        List<SetupStep> steps = new ArrayList<>(xrdp.correctKeys());
-        steps.addAll(isForPackage ? sesman.reinstall() : sesman.install());
-        steps.addAll(xrdp.disableProxies());
-        steps.addAll(xrdp.allowHelperChannel());
-        steps.addAll(new XrdpCodecFile(folders()).tune());
-        steps.add(XrdpPamFile.of(folders()).addRule());
-        steps.addAll(EnabledXrdp.ifNeeded(folders(), programs()));
-        if (!isForPackage) {
-            steps.add(printer.add());
-        }
-        return new SetupPlan(steps);
+        return new SetupPlan(kind().update(isForPackage));
+    }
+
+    private DesktopKind kind() {
+        return DesktopKind.of(Optional.empty(), folders(), programs());
     }
 
     private AgentConfig agent() {
@@ -101,12 +78,6 @@ public final class HostSetupCommand extends SetupCommand {
             return;
         }
         out.println();
-        out.println("New sessions start with the session helper. To publish an application:");
-        out.println(publishApplication(agent().host().pool()));
-        new HelperPackages(programs()).report(out);
-    }
-
-    static String publishApplication(String pool) {
-        return "  usher resource create editor --kind application --command-line mousepad --pool " + pool;
+        kind().advise(agent().host().pool(), out);
     }
 }

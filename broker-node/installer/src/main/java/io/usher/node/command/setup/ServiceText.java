@@ -61,12 +61,12 @@ record ServiceText(MachineFolders folders) {
     }
 
     /**
-     * An agent with the port for its clients, and xrdp behind it.
+     * An agent with the port for its clients, and the desktops behind it.
      *
      * @param host id of the host
      * @param endpoint where clients reach it
      */
-    String agent(String host, String pool, Address endpoint, List<Address> brokers) {
+    String agent(String host, String pool, Address endpoint, List<Address> brokers, DesktopKind kind) {
         return """
                 # 'usher config sample agent' explains all options. Restart usher-agent.service after a change.
                 host:
@@ -75,10 +75,9 @@ record ServiceText(MachineFolders folders) {
                   endpoint: %s
                   reboot-command: [systemctl, reboot]
 
-                # Clients arrive here. The agent passes those with a ticket on to xrdp at 127.0.0.1:3390.
-                door:
+                %sdoor:
                   listen: 0.0.0.0:%d
-                """.formatted(host, pool, OptionTypes.ADDRESS.write(endpoint), endpoint.port())
+                """.formatted(host, pool, OptionTypes.ADDRESS.write(endpoint), kind.configuration(), endpoint.port())
                 + brokers(brokers)
                 + certificates(Service.AGENT);
     }

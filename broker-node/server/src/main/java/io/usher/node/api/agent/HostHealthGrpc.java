@@ -84,14 +84,14 @@ public final class HostHealthGrpc extends HostHealthServiceGrpc.HostHealthServic
             result.addSteps(
                     step.getResult() == Step.Result.RESULT_FAILED
                             ? step.toBuilder()
-                                    .setRemedy(HealthMapping.remedy(step.getCause()))
+                                    .setRemedy(HealthMapping.remedy(step.getCause(), host))
                                     .build()
                             : step);
         }
         // The agent cannot know that gateways fail to reach it.
         host.health().problems().stream()
                 .filter(problem -> problem.cause().isEjection())
-                .map(HealthMapping::toProto)
+                .map(problem -> HealthMapping.toProto(problem, host))
                 .forEach(problem -> result.addSteps(Step.newBuilder()
                         .setName("logons")
                         .setResult(Step.Result.RESULT_FAILED)

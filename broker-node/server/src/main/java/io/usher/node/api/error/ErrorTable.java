@@ -168,6 +168,11 @@ final class ErrorTable {
                 Code.INVALID_ARGUMENT,
                 "resource {resource} is an application and has no command line; specify the command to run");
         row(
+                "DESKTOPS_ONLY",
+                Code.FAILED_PRECONDITION,
+                "host {host} runs GNOME, which cannot show an application without its desktop, so pool {pool} cannot"
+                        + " have both it and the application {resource}; use a pool of xrdp hosts for applications");
+        row(
                 "RESOURCE_IN_MAINTENANCE",
                 Code.FAILED_PRECONDITION,
                 "resource {resource} is in maintenance: {message}; try again later");

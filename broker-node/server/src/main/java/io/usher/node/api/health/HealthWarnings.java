@@ -91,7 +91,7 @@ public final class HealthWarnings {
 
     private static String sentence(List<Host> hosts) {
         Host first = hosts.get(0);
-        var problem = HealthMapping.toProto(first.health().problems().get(0));
+        var problem = HealthMapping.toProto(first.health().problems().get(0), first);
         String names = names(hosts);
         String subject = hosts.size() == 1
                 ? "host " + names + " is unhealthy"

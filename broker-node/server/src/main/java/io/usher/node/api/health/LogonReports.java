@@ -3,7 +3,6 @@ package io.usher.node.api.health;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.command.ReportLogon;
 import io.usher.core.model.health.LogonOutcome;
-import io.usher.core.model.host.Host;
 import io.usher.core.model.host.InventoryEntry;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionId;
@@ -123,11 +122,11 @@ public final class LogonReports {
         Optional<Session> session = view.session(report.session());
         ReportLogonResponse.Builder response = ReportLogonResponse.newBuilder();
         session.ifPresent(found -> response.setLastHost(isLastHost(view, found)));
-        session.flatMap(found -> view.host(found.host())).map(Host::health).ifPresent(health -> {
-            response.setDenied(health.logons().wasDenied(report.fence()));
-            health.problems().stream()
+        session.flatMap(found -> view.host(found.host())).ifPresent(host -> {
+            response.setDenied(host.health().logons().wasDenied(report.fence()));
+            host.health().problems().stream()
                     .findFirst()
-                    .map(HealthMapping::toProto)
+                    .map(problem -> HealthMapping.toProto(problem, host))
                     .ifPresent(problem -> response.setCause(problem.getCause()));
         });
         Optional<Session> live =

@@ -96,7 +96,8 @@ public final class AgentMapping {
                 register.getSessionHelper(),
                 Optional.of(problem).filter(text -> !text.isEmpty()),
                 Optional.of(version).filter(text -> !text.isEmpty()),
-                register.getAcceptsFileTickets());
+                register.getAcceptsFileTickets(),
+                register.getDesktopsOnly());
     }
 
     public static HostPing toPing(ConnectRequest.Ping ping, HostId host, HostIncarnation incarnation) {

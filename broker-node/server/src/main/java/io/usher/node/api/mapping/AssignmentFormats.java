@@ -73,6 +73,8 @@ public record AssignmentFormats(Set<AnswerFormat> wanted) {
                     .ifPresent(application -> addProgram(file, application, target.host()));
             target.resource()
                     .ifPresent(found -> addDevices(file, found.settings().devices()));
+            // GNOME has no logon window.
+            target.host().filter(Host::hasDesktopsOnly).ifPresent(host -> file.set("prompt for credentials", 1));
             builder.setRdpFile(file.text());
         }
         return builder.build();

@@ -15,6 +15,7 @@ import io.usher.core.model.health.HostHealth;
 import io.usher.core.model.health.LogonCause;
 import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.health.LogonResult;
+import io.usher.core.model.host.Host;
 import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.api.field.FieldChecks;
@@ -103,6 +104,7 @@ public final class HealthMapping {
         Optional<LogonCause> cause = switch (logon.getCause()) {
             case LOGON_CAUSE_NO_ACCOUNT -> Optional.of(LogonCause.NO_ACCOUNT);
             case LOGON_CAUSE_NO_HOME -> Optional.of(LogonCause.NO_HOME);
+            case LOGON_CAUSE_OTHER_DESKTOP -> Optional.of(LogonCause.OTHER_DESKTOP);
             case LOGON_CAUSE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
         };
         return new LogonResult(Names.session(logon.getSession()), OUTCOMES.toCore(logon.getOutcome()), cause);
@@ -112,19 +114,19 @@ public final class HealthMapping {
         return Identifier.sanitizeText(text, HealthProblem.MAX_DETAIL);
     }
 
-    static io.usher.proto.v1.HostHealth toProto(HostHealth health) {
+    static io.usher.proto.v1.HostHealth toProto(HostHealth health, Host host) {
         var message = io.usher.proto.v1.HostHealth.newBuilder().setState(STATES.toProto(health.state()));
         if (health.state() != HealthState.HEALTHY) {
             message.setStateTime(Times.of(health.since()));
         }
-        health.problems().stream().map(HealthMapping::toProto).forEach(message::addProblems);
+        health.problems().forEach(problem -> message.addProblems(toProto(problem, host)));
         health.until().filter(until -> health.isEjected()).map(Times::of).ifPresent(message::setRetryTime);
         health.logons().typicalDuration().map(Times::of).ifPresent(message::setLogonDuration);
         health.findings().homes().map(HOMES::toProto).ifPresent(message::setHomes);
         return message.setRestartNeeded(health.findings().restartNeeded()).build();
     }
 
-    public static io.usher.proto.v1.HealthProblem toProto(HealthProblem problem) {
+    public static io.usher.proto.v1.HealthProblem toProto(HealthProblem problem, Host host) {
         Cause cause = CAUSES.toProto(problem.cause());
         String detail = cause == Cause.CAUSE_UNREACHABLE
                 ? "a gateway cannot connect to it" + (problem.detail().isEmpty() ? "" : " (" + problem.detail() + ")")
@@ -132,12 +134,27 @@ public final class HealthMapping {
         return io.usher.proto.v1.HealthProblem.newBuilder()
                 .setCause(cause)
                 .setDetail(detail)
-                .setRemedy(remedy(cause))
+                .setRemedy(remedy(cause, host))
                 .build();
     }
 
     /** Returns what an administrator can do. It is not stored, so that later releases can improve it. */
-    public static String remedy(Cause cause) {
+    public static String remedy(Cause cause, Host host) {
+        return host.hasDesktopsOnly() ? remedyWithGnome(cause) : remedy(cause);
+    }
+
+    private static String remedyWithGnome(Cause cause) {
+        return switch (cause) {
+            case CAUSE_RDP_SERVER_DOWN, CAUSE_RDP_SERVER_UNRESPONSIVE ->
+                "see 'journalctl -u usher-rdp' on the host, and restart usher-agent";
+            case CAUSE_SESSION_MANAGER_UNRESPONSIVE -> "check the host's load and 'systemctl status systemd-logind'";
+            case CAUSE_LOGONS_FAILING -> "see 'journalctl -t usher-desktop -t gnome-shell' on the host";
+            case CAUSE_NOT_SET_UP -> "install the package usher-host-gnome, and give a container /dev/fuse";
+            default -> remedy(cause);
+        };
+    }
+
+    private static String remedy(Cause cause) {
         return switch (cause) {
             // A restart would end the desktops that keep an upgraded xrdp from being restarted.
             case CAUSE_RDP_SERVER_DOWN ->

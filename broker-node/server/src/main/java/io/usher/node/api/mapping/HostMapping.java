@@ -145,6 +145,7 @@ public final class HostMapping {
                 .addAllRoutes(RouteMapping.toProto(host.settings().routes()))
                 .addAllLabels(LabelMapping.toProto(host.settings().labels()))
                 .setSessionHelper(host.hasSessionHelper())
+                .setDesktopsOnly(host.hasDesktopsOnly())
                 .setEtag(PoolMapping.etag(host.changed()));
         host.registration().capabilities().sessionHelperProblem().ifPresent(builder::setSessionHelperProblem);
         // The version of an agentless host would be that of the gateway that registers it.
@@ -160,7 +161,7 @@ public final class HostMapping {
         host.status()
                 .health()
                 .filter(health -> host.isReady())
-                .map(HealthMapping::toProto)
+                .map(health -> HealthMapping.toProto(health, host))
                 .ifPresent(builder::setHealth);
         return withFailedLogons(builder, host);
     }

@@ -98,6 +98,9 @@ public final class HostTable {
 
     /** Why a host with an agent has no session helper, and how it gets one. */
     public static Optional<String> helperHint(Host host) {
+        if (host.getDesktopsOnly()) {
+            return Optional.of("It runs GNOME: desktops, but no published applications and no screen sharing.");
+        }
         boolean isNew = host.getPower().hasClonedMachine() || host.getPower().getState() == Power.State.STATE_ABSENT;
         if (host.getSessionHelper() || !host.getAgentlessAddress().isEmpty() || (isNew && PowerText.isNotOn(host))) {
             return Optional.empty();

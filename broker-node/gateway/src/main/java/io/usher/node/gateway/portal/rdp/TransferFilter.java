@@ -9,8 +9,8 @@ import java.util.Set;
  * files only on request, so this one direction is enough.
  *
  * <p>The user controls the browser, and could give a channel any name. So every virtual channel is read as the
- * clipboard (MS-RDPECLIP), and only the allowed clipboard messages pass. That also stops drives. Sound needs two
- * confirmations, which read as clipboard messages without data. A printout counts as a file from the host. The
+ * clipboard (MS-RDPECLIP), and only the allowed clipboard messages pass. That also stops drives. Sound needs three
+ * short messages, which read as clipboard messages without data. A printout counts as a file from the host. The
  * exception is the channel that the host has shown to carry the dynamic ones: see {@link DynamicChannelFilter}.
  *
  * <p>Requests to the session helper start with the type of the clipboard message that has the same effect. Its
@@ -31,6 +31,7 @@ final class TransferFilter {
 
     private static final int WAVE_CONFIRM = 5;
     private static final int TRAINING_CONFIRM = 6;
+    private static final int QUALITY_MODE = 12;
 
     private static final int NONE = -1;
 
@@ -101,7 +102,7 @@ final class TransferFilter {
 
     private boolean isForSoundOrPrinter(Buffer message) {
         int type = message.getUnsignedShortLE(0);
-        return (type == WAVE_CONFIRM || type == TRAINING_CONFIRM)
+        return (type == WAVE_CONFIRM || type == TRAINING_CONFIRM || type == QUALITY_MODE)
                 ? message.length() == CLIPBOARD_HEADER
                 : PrinterMessages.allows(message, allows(FILE_REQUEST));
     }

@@ -15,11 +15,18 @@ const WAVE_INFO = 2;
 const WAVE_CONFIRM = 5;
 const TRAINING = 6;
 const FORMATS = 7;
+const QUALITY_MODE = 12;
+const WAVE_2 = 13;
+const WAVE_HEADER = 16;
+const HOST_VERSION = 21;
 const FORMATS_HEADER = 24;
 const FORMAT_HEADER = 18;
 const PCM = 1;
-/** The last version in which every block of samples follows a Wave Info. */
-const VERSION = 5;
+/** gnome-remote-desktop plays nothing to an older one. */
+const VERSION = 8;
+/** From this one on, the host waits for the quality that the client wants. */
+const VERSION_WITH_QUALITY = 6;
+const HIGH_QUALITY = 2;
 
 /** The channel of one connection. */
 export class SoundChannel {
@@ -73,8 +80,11 @@ export class SoundChannel {
       this.#play(new Int16Array(join([info.subarray(12, 16), message.subarray(4, message.length & ~3)]).buffer),
         this.#sampleRate);
       this.#answer(WAVE_CONFIRM, [info[4], info[5], info[8], 0]);
-    } else if (message[0] === WAVE_INFO && message.length >= 16 && this.#sampleRate) {
+    } else if (message[0] === WAVE_INFO && message.length >= WAVE_HEADER && this.#sampleRate) {
       this.#waveInfo = message;
+    } else if (message[0] === WAVE_2 && message.length > WAVE_HEADER && this.#sampleRate) {
+      this.#play(new Int16Array(message.slice(WAVE_HEADER, message.length & ~3).buffer), this.#sampleRate);
+      this.#answer(WAVE_CONFIRM, [message[4], message[5], message[8], 0]);
     } else if (message[0] === TRAINING) {
       this.#answer(TRAINING, [...message.subarray(4, 8)]);
     } else if (message[0] === FORMATS) {
@@ -92,8 +102,12 @@ export class SoundChannel {
       littleEndian(format, 0) === PCM && littleEndian(format, 2) === 2 && littleEndian(format, 14) === 16);
     this.#sampleRate = chosen ? littleEndian(chosen, 4) + 0x10000 * littleEndian(chosen, 6) : 0;
     const [isAlive, volume, pitchAndPort] = [[1, 0, 0, 0], [0xff, 0xff, 0xff, 0xff], [0, 0, 0, 0, 0, 0]];
+    const version = Math.min(littleEndian(offer, HOST_VERSION), VERSION);
     this.#answer(FORMATS,
-      [...isAlive, ...volume, ...pitchAndPort, chosen ? 1 : 0, 0, 0, ...twoBytes(VERSION), 0, ...chosen ?? []]);
+      [...isAlive, ...volume, ...pitchAndPort, chosen ? 1 : 0, 0, 0, ...twoBytes(version), 0, ...chosen ?? []]);
+    if (version >= VERSION_WITH_QUALITY) {
+      this.#answer(QUALITY_MODE, [HIGH_QUALITY, 0, 0, 0]);
+    }
   }
 
   /**

@@ -1,0 +1,84 @@
+package io.usher.node.rdp.server;
+
+import io.netty.buffer.ByteBuf;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Passes packets between a client and gnome-remote-desktop, except those that the latter has no use for. */
+final class Relay {
+    /** Where a share's data has its type (2.2.8.1.1.1.2). */
+    private static final int DATA_TYPE = 14;
+
+    private static final int INPUT = 0x1c;
+
+    private final ClientSettings settings;
+    private final PacketStream client;
+    private final PacketStream desktop;
+
+    /** Hears about the client. */
+    interface Listener {
+        /** A key or the pointer has moved. */
+        void input() throws IOException;
+
+        /** Called once, when the client first uses a virtual channel, and so can take data on them. */
+        void channelsOpened() throws IOException;
+    }
+
+    Relay(ClientSettings settings, PacketStream client, PacketStream desktop) {
+        this.settings = settings;
+        this.client = client;
+        this.desktop = desktop;
+    }
+
+    /** Runs until the connection ends. */
+    void passInput(Optional<HelperChannel> helper, Listener listener) throws IOException, InterruptedException {
+        boolean areChannelsOpen = false;
+        while (true) {
+            byte[] packet = client.read();
+            boolean isData = Mcs.is(Mcs.DATA_OF_CLIENT, packet);
+            if (packet[0] != PacketStream.TPKT || (isData && isSlowInput(packet))) {
+                listener.input();
+            } else if (isData && !areChannelsOpen && isVirtual(Mcs.channel(packet))) {
+                areChannelsOpen = true;
+                listener.channelsOpened();
+            }
+            if (!isData || helper.isEmpty() || !helper.get().take(packet)) {
+                desktop.add(packet);
+            }
+            if (!client.hasMore()) {
+                desktop.flush();
+            }
+        }
+    }
+
+    private static boolean isSlowInput(byte[] data) {
+        ByteBuf payload = Mcs.payload(data);
+        return Mcs.channel(data) == Mcs.IO_CHANNEL
+                && payload.readableBytes() > DATA_TYPE
+                && payload.getByte(DATA_TYPE) == INPUT;
+    }
+
+    private boolean isVirtual(int channel) {
+        return channel > Mcs.IO_CHANNEL && channel < settings.messageChannel();
+    }
+
+    /** Runs until the connection ends. */
+    void passOutput() throws IOException {
+        while (true) {
+            byte[] packet = desktop.read();
+            if (settings.detectsNetwork()
+                    || !Mcs.is(Mcs.DATA_OF_SERVER, packet)
+                    || Mcs.channel(packet) != settings.messageChannel()) {
+                client.add(packet);
+            } else {
+                Optional<ByteBuf> answer = NetworkDetection.answer(Mcs.payload(packet));
+                if (answer.isPresent()) {
+                    desktop.send(Mcs.ofClient(settings.user(), settings.messageChannel(), answer.get()));
+                }
+            }
+            if (!desktop.hasMore()) {
+                client.flush();
+            }
+        }
+    }
+}

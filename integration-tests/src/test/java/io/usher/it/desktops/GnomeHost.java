@@ -1,0 +1,93 @@
+package io.usher.it.desktops;
+
+import static io.usher.it.desktops.InstalledSite.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+
+/** The host g1 of an {@link InstalledSite}, in the pool {@code gnome}, as the README's line for GNOME makes it. */
+final class GnomeHost {
+    static final String RESOURCE = "wayland";
+
+    /** Runs a shell line as a user, with the environment of their desktop. */
+    private static final String IN_SESSION = """
+            cd "/home/$1"
+            exec setpriv --reuid "$1" --regid "$1" --init-groups --reset-env bash -c '
+              export XDG_RUNTIME_DIR=/run/user/$UID
+              set -a; eval "$(systemctl --user show-environment)"; set +a
+              exec sh -c "$0"' "$2"
+            """;
+
+    private final InstalledSite site;
+    private final LabServer server;
+
+    GnomeHost(InstalledSite site) throws IOException {
+        this.site = site;
+        site.createPermanentPool("gnome");
+        server = boot(site, "g1");
+        site.machines().type("g1", installation().replace("TOKEN", site.newHostToken()));
+    }
+
+    /** Returns the README's line, which the manual's page repeats. */
+    static String installation() throws IOException {
+        String line = Files.readAllLines(InstalledMachines.SOURCE_TREE.resolve("README.md")).stream()
+                .filter(text -> text.startsWith("g1# "))
+                .findFirst()
+                .orElseThrow();
+        assertThat(InstalledMachines.SOURCE_TREE.resolve("broker-node/docs/gnome.md")).content().contains(line);
+        return line.substring("g1# ".length());
+    }
+
+    /** Boots a machine that has the packages of GNOME, and not yet those of Usher. */
+    static LabServer boot(InstalledSite site, String name) throws IOException {
+        LabServer server = site.machines().boot(name, new LabServer.Image(InstalledMachines.root("gnome"), true));
+        // As on a real machine. Without it, systemd passes no credentials to a service.
+        server.type("mount --make-rshared /");
+        Files.writeString(server.file("/root/in-session"), IN_SESSION);
+        return server;
+    }
+
+    LabServer server() {
+        return server;
+    }
+
+    /** Publishes its desktop for one story. */
+    void publish(String options) {
+        site.usher(("resource create " + RESOURCE + " --pool gnome --display-name GNOME " + options).strip());
+        site.afterStory(() -> site.usher("resource delete " + RESOURCE + " --yes"));
+    }
+
+    /** Creates an account on both hosts of the site. Its desktop ends with the story. */
+    LabUser newUser() {
+        LabUser user = site.newUser();
+        server.type(InstalledSite.commandToAdd(user));
+        site.afterStory(() -> {
+            server.type("loginctl terminate-user " + user.name() + " || true");
+            awaitNothingLeft(user);
+        });
+        return user;
+    }
+
+    String inSession(LabUser user, String line) {
+        return server.machine().run("bash", "-e", "/root/in-session", user.name(), line);
+    }
+
+    /** Returns the names of a user's processes. */
+    String processes(LabUser user) {
+        return server.type("ps --no-headers -o comm -u " + user.name() + " || true");
+    }
+
+    void awaitNothingLeft(LabUser user) {
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(processes(user)).isEmpty());
+    }
+
+    /** Starts a script for which {@code onHost} and {@code inSession} mean this host. */
+    RunningScript startBrowser(String script, LabUser user, String step) throws IOException {
+        return site.startBrowser(server, script, InstalledSite.SHARED_PORTAL, user.name(), user.password(), step);
+    }
+}
