@@ -6,19 +6,23 @@ import os
 import signal
 import socket
 import subprocess
+import time
 from pathlib import Path
-from typing import Optional
+from typing import BinaryIO, Optional
 
 from . import FOLDER
+from .keyring import publish_login_keyring
 from .messages import language_of
 from .processes import COMMAND_TIMEOUT, output_of
 from .tab import Tab
+from .user_files import runtime_folder
 
 # Tells the desktop's leader that GNOME has not ended in order.
 CRASHED = 70
+EARLIER_DESKTOP_TIMEOUT = 15.0
 PRINT_MESSAGE_SECONDS = 60
 
-_SHELL = "org.gnome.Shell@wayland.service"
+_CRASHES = ("signal", "core-dump", "oom-kill")
 
 
 class RdpServer:
@@ -44,29 +48,46 @@ class RdpServer:
         return self._latest and self._latest.dup()
 
 
-def run(listener: socket.socket) -> int:
+def run(listener: socket.socket, password: BinaryIO) -> int:
     """Returns the helper's exit status when the desktop has ended."""
-    try:
-        os.chdir(Path.home())
-    except OSError as error:
-        logging.warning("the desktop starts without its home folder: %s", error)
-    _end_desktop()
+    _await_earlier_desktop()
+    with password:
+        publish_login_keyring(password.read())
+    _prepare_home()
+    # Written by the package's addition to the unit of GNOME Shell.
+    result = runtime_folder() / "usher-shell-result"
+    result.unlink(missing_ok=True)
     tab = Tab(RdpServer(listener), _show_print_message, save_language=lambda code: None)
     tab.start()
     # It loads the login profile itself.
     desktop = subprocess.Popen(["gnome-session"], stdin=subprocess.DEVNULL)
     signal.signal(signal.SIGTERM, lambda _number, _frame: desktop.terminate())
-    desktop.wait()
+    status = desktop.wait()
     tab.close()
-    _end_desktop()
-    result = output_of(["systemctl", "--user", "show", "--value", "--property=Result", _SHELL]) or ""
-    return CRASHED if result.strip() in ("signal", "core-dump", "oom-kill") else 0
+    if result.exists() and result.read_text().strip() in _CRASHES:
+        logging.warning("GNOME Shell has crashed")
+        return CRASHED
+    logging.info("gnome-session has exited with %d", status)
+    return 0
 
 
-def _end_desktop() -> None:
-    """The desktop's parts are services of the user, which outlive gnome-session and would keep out the next one."""
-    if output_of(["systemctl", "--user", "stop", "graphical-session.target", "gnome-session.target", _SHELL]) is None:
-        logging.warning("could not stop GNOME's services")
+def _await_earlier_desktop() -> None:
+    """Its parts are services of the user, which stop only after it has ended, and would keep this one out."""
+    deadline = time.monotonic() + EARLIER_DESKTOP_TIMEOUT
+    while output_of(["systemctl", "--user", "list-jobs", "--no-legend"]) and time.monotonic() < deadline:
+        time.sleep(0.1)
+
+
+def _prepare_home() -> None:
+    """Without GDM, GNOME says once that the screen cannot be locked, which is not so here."""
+    data = Path(os.environ.get("XDG_DATA_HOME") or Path.home() / ".local/share")
+    try:
+        os.chdir(Path.home())
+        for folder in (data, data / "gnome-shell"):
+            folder.mkdir(0o700, parents=True, exist_ok=True)
+        (data / "gnome-shell/lock-warning-shown").touch()
+    except OSError as error:
+        logging.warning("cannot prepare the home folder: %s", error)
 
 
 def _show_print_message(texts: dict[str, str]) -> None:

@@ -1,15 +1,14 @@
 // A moving picture, a new size, the microphone and a second monitor, on one connection: PipelineStories.
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
 import { withBrowser } from "./browser.mjs";
 import { hostScreen } from "./decoder-steps.mjs";
 import { awaitScreen, inSession, keepEvidence, labPage, open, signIn, usher } from "./installed-site.mjs";
 import { awaitMatch, awaitWindow } from "./tab-picture.mjs";
+import { PITCH, PITCH_OF, RATE, fakeMicrophone, hearPlainly } from "./tone.mjs";
 
 const [portal, user, password, codec] = process.argv.slice(2);
 const TOOLBAR = 40;
 const HIGH_BROADBAND = 4;
-const [PITCH, RATE] = [440, 44_100];
 const shell = (line) => inSession(user, line);
 const inHost = (condition) => shell(`timeout 60 sh -c 'until ${condition}; do sleep 0.2; done'`);
 
@@ -22,25 +21,11 @@ for n in itertools.count():
 // Each frame of it is large.
 const NOISE = "xterm -T Noise -geometry 150x40+0+40 -e sh -c 'while head -c 3000 /dev/urandom | base64 -w 0; " +
   "do sleep 0.1; done' >/dev/null 2>&1 &";
-// Prints the pitch of the loudest second of four, by its zero crossings.
-const RECORD = `timeout 4 parec --raw --channels=1 --rate=${RATE} | python3 -c '
-import array, sys
-levels = array.array("h", sys.stdin.buffer.read())
-parts = (levels[at:at + ${RATE}] for at in range(0, len(levels) + 1, ${RATE} // 2))
-second = max(parts, key=lambda part: sum(map(abs, part)))
-print(sum(before < 0 <= level for before, level in zip(second, second[1:])) if max(second, default=0) > 500 else 0)'`;
-
-function writeTone(file) {
-  const samples = Int16Array.from({ length: RATE }, (_, at) => 16_000 * Math.sin(2 * Math.PI * PITCH * at / RATE));
-  const fields = (...values) => Buffer.from(Uint32Array.from(values).buffer);
-  writeFileSync(file, Buffer.concat([Buffer.from("RIFF"), fields(36 + samples.byteLength), Buffer.from("WAVEfmt "),
-    fields(16, 0x10001, RATE, 2 * RATE, 0x100002), Buffer.from("data"), fields(samples.byteLength),
-    Buffer.from(samples.buffer)]));
-}
+const RECORD = `timeout 4 parec --raw --channels=1 --rate=${RATE} | ${PITCH_OF}`;
 
 // Runs in the page before its scripts.
 function observe() {
-  Object.assign(globalThis, { connections: new Set(), pictures: 0, tracks: [] });
+  Object.assign(globalThis, { connections: new Set(), pictures: 0 });
   globalThis.WebSocket = class extends WebSocket {
     constructor(url) {
       super(url);
@@ -59,13 +44,6 @@ function observe() {
   VideoDecoder.prototype.decode = function (chunk) {
     globalThis.pictures++;
     decode.call(this, globalThis.isBroken ? new EncodedVideoChunk(nonsense) : chunk);
-  };
-  const ask = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices);
-  navigator.mediaDevices.getUserMedia = async () => {
-    // The browser would take a steady tone for noise.
-    const stream = await ask({ audio: { noiseSuppression: false, echoCancellation: false, autoGainControl: false } });
-    globalThis.tracks.push(...stream.getTracks());
-    return stream;
   };
 }
 
@@ -210,6 +188,7 @@ async function modifyPage(page) {
 
 async function story(page) {
   await page.addInitScript(observe);
+  await page.addInitScript(hearPlainly);
   const line = await throttle(page);
   await signIn(page, portal, user, password);
   await open(page, "Desktop");
@@ -227,10 +206,8 @@ async function story(page) {
   assert.deepEqual(page.faults, []);
 }
 
-const tone = `${process.env.LAB_LOG}.wav`;
-writeTone(tone);
 await withBrowser(async (browser) => {
   const viewport = { width: 1100, height: 660 + TOOLBAR };
   await story(await labPage(browser, { viewport, permissions: ["microphone"] }))
     .catch((error) => keepEvidence(browser, error).finally(() => Promise.reject(error)));
-}, ["--no-proxy-server", "--use-fake-device-for-media-stream", `--use-file-for-fake-audio-capture=${tone}`]);
+}, ["--no-proxy-server", ...fakeMicrophone()]);

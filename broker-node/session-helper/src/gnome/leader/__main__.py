@@ -54,9 +54,12 @@ def since_boot() -> str:
 
 
 def start_helper(folder: Path, login: Login) -> subprocess.Popen[bytes]:
-    with listen(folder / "helper") as listener:
+    reader, writer = os.pipe()
+    with open(writer, "wb") as pipe:
+        pipe.write(login.take_password())
+    with listen(folder / "helper") as listener, open(reader, "rb"):
         return subprocess.Popen(
-            [sys.executable, "-I", "-S", "-B", "-X", "utf8", str(FOLDER.parent), "--gnome"], stdin=listener,
+            [sys.executable, "-ISBXutf8", str(FOLDER.parent), "--gnome", str(reader)], stdin=listener, pass_fds=[reader],
             env={**login.variables, "USHER_LOCK": str(folder / "lock")}, preexec_fn=login.become_user)
 
 

@@ -6,11 +6,13 @@ import os
 import pwd
 import subprocess
 
-from pam_helper import DISALLOW_NULL_AUTHTOK, ITEM_FAIL_DELAY, ITEM_TTY, ITEM_USER, NO_DELAY, SUCCESS, Dialog, libpam
+from pam_helper import (
+    DISALLOW_NULL_AUTHTOK, ITEM_FAIL_DELAY, ITEM_TTY, ITEM_USER, NO_DELAY, PROMPT_ECHO_OFF, SUCCESS, Dialog, libpam)
 
 ITEM_RHOST = 4
 ESTABLISH_CRED = 2
 DELETE_CRED = 4
+ONE_TIME = b"usher-once-"
 # With a remote host and no seat, GNOME starts without a screen of its own.
 REMOTE_HOST = b"127.0.0.1"
 # GNOME takes the package's defaults for "Usher" in these sessions only.
@@ -36,7 +38,6 @@ class Login:
         if _has_desktop(account.pw_uid):
             raise Refusal(b"other-desktop", "the user has another desktop on this host, and GNOME allows only one")
         self._open()
-        self._dialog.answers.clear()
         self.variables = self._environment()
 
     def _require(self, status: int, word: bytes) -> None:
@@ -74,6 +75,11 @@ class Login:
             name, _, value = os.fsdecode(entry).partition("=")
             variables[name] = value
         return variables
+
+    def take_password(self) -> bytes:
+        """Returns the password once; nothing for a one-time password."""
+        password = self._dialog.answers.pop(PROMPT_ECHO_OFF)
+        return b"" if password.startswith(ONE_TIME) else password
 
     def become_user(self) -> None:
         """For a child, before its program starts."""

@@ -13,6 +13,8 @@ import org.junit.platform.suite.api.Suite;
     DegradedStories.class,
     DomainStories.class,
     FirstLogonStories.class,
+    GnomeAdministrationStories.class,
+    GnomeStories.class,
     MachineChangeStories.class,
     PackageStories.class,
     PipelineStories.class,

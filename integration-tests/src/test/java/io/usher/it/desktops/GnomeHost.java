@@ -21,6 +21,17 @@ final class GnomeHost {
               exec sh -c "$0"' "$2"
             """;
 
+    /** Leaves the overview, in which GNOME starts. A busy client may release a key so late that it would repeat. */
+    private static final String OPEN_TERMINAL = """
+            mkdir kept
+            gsettings set org.gnome.desktop.peripherals.keyboard repeat false
+            overview="org.gnome.Shell /org/gnome/Shell org.gnome.Shell OverviewActive"
+            until busctl --user get-property $overview 2>&1 | grep -q true; do sleep 0.2; done
+            gapplication launch org.gnome.Console
+            until pgrep --parent "$(pgrep -u "$USER" -x kgx)" >/dev/null; do sleep 0.2; done
+            busctl --user set-property $overview b false
+            """;
+
     private final InstalledSite site;
     private final LabServer server;
 
@@ -47,6 +58,7 @@ final class GnomeHost {
         // As on a real machine. Without it, systemd passes no credentials to a service.
         server.type("mount --make-rshared /");
         Files.writeString(server.file("/root/in-session"), IN_SESSION);
+        Files.writeString(server.file("/opt/open-terminal"), OPEN_TERMINAL);
         return server;
     }
 
@@ -75,6 +87,30 @@ final class GnomeHost {
         return server.machine().run("bash", "-e", "/root/in-session", user.name(), line);
     }
 
+    /** Opens a terminal on a new desktop, once a client is connected. */
+    void openTerminal(LabUser user) {
+        awaitState(user, "ACTIVE");
+        inSession(user, "timeout 100 sh /opt/open-terminal");
+    }
+
+    void awaitState(LabUser user, String state) {
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() ->
+                        assertThat(site.usher("session list --user " + user.name())).contains(" " + state + " "));
+    }
+
+    /** Repeats a command until it has created a file, because keys are lost while the client has no connection. */
+    void typeInRdpClient(LabUser user, String command, String file) {
+        await("the RDP client's terminal creates " + file)
+                .atMost(LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    site.lab().typeIntoWindow(command + "\r");
+                    return Files.exists(server.file("/home/" + user.name() + "/" + file));
+                });
+    }
+
     /** Returns the names of a user's processes. */
     String processes(LabUser user) {
         return server.type("ps --no-headers -o comm -u " + user.name() + " || true");
@@ -87,7 +123,7 @@ final class GnomeHost {
     }
 
     /** Starts a script for which {@code onHost} and {@code inSession} mean this host. */
-    RunningScript startBrowser(String script, LabUser user, String step) throws IOException {
-        return site.startBrowser(server, script, InstalledSite.SHARED_PORTAL, user.name(), user.password(), step);
+    RunningScript startBrowser(String script, LabUser user, String argument) throws IOException {
+        return site.startBrowser(server, script, InstalledSite.SHARED_PORTAL, user.name(), user.password(), argument);
     }
 }

@@ -27,6 +27,7 @@ final class ClientSettings {
 
     private static final int CORE = 0xc001;
     private static final int NETWORK = 0xc003;
+    private static final int MONITORS = 0xc005;
     private static final int MESSAGE_CHANNEL = 0xc006;
     private static final int MULTITRANSPORT = 0xc00a;
     private static final int BLOCK_HEADER = 4;
@@ -113,6 +114,11 @@ final class ClientSettings {
     /** Returns the layout's identifier in Windows, such as 0x407. */
     int keyboardLayout() {
         return core.getIntLE(KEYBOARD_LAYOUT);
+    }
+
+    int monitorCount() {
+        ByteBuf monitors = blocks.getOrDefault(MONITORS, Unpooled.EMPTY_BUFFER);
+        return monitors.readableBytes() < Long.BYTES ? 1 : monitors.getIntLE(Integer.BYTES);
     }
 
     boolean hasGraphicsPipeline() {

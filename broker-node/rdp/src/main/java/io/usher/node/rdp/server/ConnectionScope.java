@@ -8,6 +8,7 @@ import java.net.ProtocolException;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,12 +40,10 @@ final class ConnectionScope {
         try {
             own(Thread.currentThread()::interrupt);
             task.run();
-        } catch (ProtocolException | NlaException | IndexOutOfBoundsException e) {
+        } catch (ProtocolException | SSLHandshakeException | NlaException | IndexOutOfBoundsException e) {
             LOG.warn("ending a connection: {}", e.getMessage());
-        } catch (EOFException | ClosedChannelException | InterruptedException e) {
+        } catch (IOException | InterruptedException e) {
             LOG.debug("a connection has ended", e);
-        } catch (IOException e) {
-            LOG.info("a connection has broken: {}", e.getMessage());
         } finally {
             end();
         }

@@ -33,6 +33,8 @@ final class Relay {
     /** Runs until the connection ends. */
     void passInput(Optional<HelperChannel> helper, Listener listener) throws IOException, InterruptedException {
         boolean areChannelsOpen = false;
+        MonitorCount monitors = new MonitorCount(settings.monitorCount());
+        int dynamicChannels = settings.channel("drdynvc").orElse(0);
         while (true) {
             byte[] packet = client.read();
             boolean isData = Mcs.is(Mcs.DATA_OF_CLIENT, packet);
@@ -41,6 +43,9 @@ final class Relay {
             } else if (isData && !areChannelsOpen && isVirtual(Mcs.channel(packet))) {
                 areChannelsOpen = true;
                 listener.channelsOpened();
+            }
+            if (isData && Mcs.channel(packet) == dynamicChannels && monitors.drops(Mcs.payload(packet))) {
+                return;
             }
             if (!isData || helper.isEmpty() || !helper.get().take(packet)) {
                 desktop.add(packet);

@@ -15,12 +15,13 @@ let mayUsePipeline = true;
 
 /**
  * Returns what the pipeline of a connection works with; nothing if it has to do without one.
- * @param {{ canvas: HTMLCanvasElement, hasPipeline?: boolean, hasVideo?: boolean, microphone?: boolean }} host
+ * @param {{ canvas: HTMLCanvasElement, text: { isGnome: boolean }, hasPipeline?: boolean, hasVideo?: boolean,
+ *   microphone?: boolean }} host
  * @param {WebSocket} socket
- * @param {() => void} reconnect is called after a failure
+ * @param {() => void} reconnect
  * @returns {Omit<import("./pipeline/pipeline.js").Devices, "refresh"> & { isLineSlow: boolean } | undefined}
  */
-export function choosePipeline({ canvas, hasPipeline, hasVideo, microphone }, socket, reconnect) {
+export function choosePipeline({ canvas, text, hasPipeline, hasVideo, microphone }, socket, reconnect) {
   if (!hasPipeline || !decoder || !mayUsePipeline) {
     return undefined;
   }
@@ -35,6 +36,13 @@ export function choosePipeline({ canvas, hasPipeline, hasVideo, microphone }, so
     isLineSlow: isLineSlow() && mayUseVideo && Boolean(hasVideo),
     onLineMeasured: noteLineSpeed,
     record: microphone ? recordUnlessLagging : undefined,
+    // GNOME Shell 48 crashes when one of two monitors goes, so its host would end the connection.
+    replace() {
+      if (text.isGnome) {
+        reconnect();
+      }
+      return text.isGnome;
+    },
     onFailure(error) {
       mayUsePipeline = mayUseVideo && error instanceof VideoError;
       mayUseVideo = false;

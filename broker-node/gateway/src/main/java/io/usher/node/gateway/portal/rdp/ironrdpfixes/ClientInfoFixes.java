@@ -11,17 +11,18 @@ import java.util.Objects;
 /** Corrects the flags of the Client Info, and its Extended Info Packet (MS-RDPBCGR 2.2.1.11.1.1.1). */
 public final class ClientInfoFixes {
     private static final int INFO_NOAUDIOPLAYBACK = 0x80000;
+    private static final int INFO_AUDIOCAPTURE = 0x200000;
     private static final int AF_INET = 0x02;
     private static final int AF_INET6 = 0x17;
 
     private ClientInfoFixes() {}
 
     /**
-     * Defect: IronRDP forbids sound because it plays none, but the page does. xrdp ignores the flag. Remove when the
-     * web client has a backend for sound.
+     * Defect: IronRDP forbids sound because it neither plays nor records, but the page does. xrdp ignores the flags. The
+     * filter of dynamic channels decides about the microphone. Remove when the web client has a backend for sound.
      */
     public static int allowSound(int flags) {
-        return flags & ~INFO_NOAUDIOPLAYBACK;
+        return (flags & ~INFO_NOAUDIOPLAYBACK) | INFO_AUDIOCAPTURE;
     }
 
     /**

@@ -105,7 +105,7 @@ export async function showDesktop(request) {
  * Uses the graphics pipeline if host and browser can. Resolves if it fails, so that the page connects with less.
  * @param {WebSocket} socket
  * @param {HostStream} stream
- * @param {{ canvas: HTMLCanvasElement }} connection gets the pipeline
+ * @param {{ canvas: HTMLCanvasElement, text: RemoteText }} connection gets the pipeline
  * @param {Request} request
  * @returns {Promise<string>}
  */

@@ -29,6 +29,8 @@ const DATA_REQUEST = 4;
 const FIRST_FORMAT = 8;
 const UNICODE_TEXT = 13;
 const TIMEOUT = 5_000;
+/** GNOME fetches every offer at once and keeps it, so nothing shows when a program has pasted. */
+const GNOME_PASTE_DELAY = 500;
 /** Emoji and rare Chinese characters, with what joins and modifies them. */
 const SURROGATE_PAIRS = /[\u{10000}-\u{10ffff}](?:\ufe0f|\u200d.|\p{Emoji_Modifier})*/gu;
 
@@ -161,6 +163,10 @@ export class RemoteText {
     return false;
   }
 
+  get isGnome() {
+    return this.#kind === "gnome";
+  }
+
   get takesUnicode() {
     return this.#kind === "other";
   }
@@ -197,6 +203,11 @@ export class RemoteText {
       return "unavailable";
     }
     this.#isBorrowed = true;
+    if (this.isGnome) {
+      pressPaste();
+      await new Promise((resolve) => setTimeout(resolve, GNOME_PASTE_DELAY));
+      return "pasted";
+    }
     const requested = this.#expect(DATA_REQUEST, 1);
     pressPaste();
     if (!await requested) {

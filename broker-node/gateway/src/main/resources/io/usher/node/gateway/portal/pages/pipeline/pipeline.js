@@ -18,6 +18,7 @@ import { Painter } from "./painter.js";
  * @property {(area: import("./rectangles.js").Rectangle) => void} refresh asks the host to draw it again
  * @property {(isSlow: boolean) => void} onLineMeasured is called only with H.264
  * @property {import("./audio-input.js").Recorder} [record]
+ * @property {() => boolean} [replace] is asked before a monitor goes; true if a new connection does that instead
  * @property {(error: unknown) => void} onFailure gets a VideoError, or a RangeError for what the host must not send
  */
 
@@ -25,7 +26,9 @@ import { Painter } from "./painter.js";
 export class Pipeline {
   #channels;
   #onFailure;
+  #replace;
   #isStopped = false;
+  #monitorCount = 1;
   /** @type {Painter | undefined} */
   #painter;
   /** @type {import("./dynamic-channels.js").Channel | undefined} */
@@ -49,6 +52,7 @@ export class Pipeline {
     }
     this.#channels = new DynamicChannels(send, services);
     this.#onFailure = devices.onFailure;
+    this.#replace = devices.replace;
   }
 
   /** @param {Uint8Array} pdu of the static channel "drdynvc" */
@@ -70,6 +74,10 @@ export class Pipeline {
     if (!this.#display || this.#display.closed.aborted) {
       return false;
     }
+    if (sizes.length < this.#monitorCount && this.#replace?.()) {
+      return true;
+    }
+    this.#monitorCount = sizes.length;
     const [wanted, shown] = [sizes, this.#painter?.layout].map((layout) => JSON.stringify(layout));
     // An earlier request may still be under way, or have come before the host was ready for it.
     if (wanted !== shown || wanted !== (this.#requested ?? shown)) {
