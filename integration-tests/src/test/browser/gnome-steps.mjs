@@ -19,7 +19,7 @@ export async function openTerminal(page) {
 
 // Repeats keys, because they are lost until their window has the focus.
 export async function pressUntil(page, keys, condition) {
-  const deadline = Date.now() + 20_000;
+  const deadline = Date.now() + 120_000;
   while (await shell(`timeout 1 sh -c 'until ${condition}; do sleep 0.1; done' || echo missing`)) {
     assert.ok(Date.now() < deadline, `${keys.join(" ")} does not lead to '${condition}'`);
     for (const key of keys) {

@@ -23,9 +23,9 @@ function showsBackground([x, y]) {
 async function beginClean(page) {
   await openDesktop(page);
   await openTerminal(page);
-  // A banner stays until there is input, and would have ended by now; this file keeps it from ever showing.
-  assert.equal(await shell("find .local/share/gnome-shell/lock-warning-shown ! -newer /proc/$(pgrep -u $USER -x gnome-shell)"),
-    ".local/share/gnome-shell/lock-warning-shown");
+  // GNOME Shell shows a banner if it has to create this file itself.
+  const marker = ".local/share/gnome-shell/lock-warning-shown";
+  assert.equal(await shell(`find ${marker} ! -newer /proc/$(pgrep -u $USER -x gnome-shell)`), marker);
   assert.equal(await shell(`busctl --user get-property ${KEYRING} Locked`), "b false");
 }
 
@@ -91,7 +91,11 @@ async function useSecondMonitor(page) {
   await second.setViewportSize({ width: 800, height: 600 });
   await second.locator("canvas[width='800']").waitFor();
   await second.waitForFunction(showsBackground, [400, 300]);
-  await second.close();
+  // It has to connect again for that, or GNOME Shell would crash.
+  await Promise.all([page.waitForEvent("websocket"), second.close()]);
+  await awaitScreen(page);
+  await page.mouse.click(500, 400);
+  await typeUntil(page, "touch alone", "alone");
 }
 
 // The page connects again, and the same terminal gets the keys of a German keyboard.
@@ -138,7 +142,6 @@ async function story(page) {
     beginClean, resize, copyAndPaste, composeText, moveFilesAndPrint, hear, speak, useSecondMonitor, changeLayout, blockTransfers, lock,
     logOut
   ]) {
-    console.log(step.name);
     await step(page);
   }
   assert.deepEqual(page.faults, []);
@@ -147,6 +150,5 @@ async function story(page) {
 await withBrowser(async (browser) => {
   const permissions = ["microphone", "clipboard-read", "clipboard-write"];
   const page = await labPage(browser, { viewport: { width: 1100, height: 660 + TOOLBAR }, permissions });
-  page.setDefaultTimeout(30000);
   await story(page).catch((error) => keepEvidence(browser, error).finally(() => Promise.reject(error)));
 }, ["--no-proxy-server", ...fakeMicrophone()]);

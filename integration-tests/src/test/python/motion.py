@@ -1,17 +1,20 @@
 """Keeps the X screen moving 60 times a second, for scripts/bench --tab.
 
 The file "motion" in the working directory says how: "picture" pans the whole background, "text" scrolls a terminal.
+With --window the picture is in a window instead, since a desktop covers the background.
 """
 
 import subprocess
+import sys
 import time
-from ctypes import CDLL, c_ulong, c_void_p
+from ctypes import CDLL, c_long, c_ulong, c_void_p
 from math import sin, tau
 from pathlib import Path
 
 SIDE = 512
 Z_PIXMAP = 2
 FILL_TILED = 1
+OVERRIDE_REDIRECT = 1 << 9
 SCROLL = """
 import base64, os, time
 while True:
@@ -33,6 +36,14 @@ def frames_of(kind):
         yield int(60 * time.monotonic())
 
 
+def open_window():
+    """No window manager places it. The twelfth word of the attributes is the one that says so."""
+    window = c_ulong(xlib.XCreateSimpleWindow(display, root, 0, 260, 1280, 444, 0, 0, 0))
+    xlib.XChangeWindowAttributes(display, window, OVERRIDE_REDIRECT, (c_long * 14)(*[0] * 11, 1))
+    xlib.XMapWindow(display, window)
+    return window
+
+
 xlib = CDLL("libX11.so.6")
 xlib.XOpenDisplay.restype = xlib.XCreateGC.restype = xlib.XCreateImage.restype = c_void_p
 display = c_void_p(xlib.XOpenDisplay(None))
@@ -49,10 +60,14 @@ while True:
     # A busy browser may release a key so late that it repeats. Each connection may reset this.
     xlib.XAutoRepeatOff(display)
     xlib.XSync(display, False)
-    for frame in frames_of("picture"):
-        xlib.XSetTSOrigin(display, context, 3 * frame % SIDE, frame % SIDE)
-        xlib.XFillRectangle(display, root, context, 0, 0, 8192, 8192)
-        xlib.XSync(display, False)
+    if Path("motion").read_text() == "picture":
+        target = open_window() if "--window" in sys.argv else root
+        for frame in frames_of("picture"):
+            xlib.XSetTSOrigin(display, context, 3 * frame % SIDE, frame % SIDE)
+            xlib.XFillRectangle(display, target, context, 0, 0, 8192, 8192)
+            xlib.XSync(display, False)
+        if target is not root:
+            xlib.XDestroyWindow(display, target)
     if Path("motion").read_text() == "text":
         with subprocess.Popen([*"xterm -fa Monospace -fs 12 -geometry 100x16+60+380 -e python3 -c".split(),
                                SCROLL]) as terminal:

@@ -87,10 +87,11 @@ final class GnomeHost {
         return server.machine().run("bash", "-e", "/root/in-session", user.name(), line);
     }
 
-    /** Opens a terminal on a new desktop, once a client is connected. */
+    /** Opens a terminal on the new desktop of an RDP client. Only this terminal is then in the folder "kept". */
     void openTerminal(LabUser user) {
         awaitState(user, "ACTIVE");
         inSession(user, "timeout 100 sh /opt/open-terminal");
+        typeInRdpClient(user, "cd ~/kept; touch before", "before");
     }
 
     void awaitState(LabUser user, String state) {
@@ -100,14 +101,14 @@ final class GnomeHost {
                         assertThat(site.usher("session list --user " + user.name())).contains(" " + state + " "));
     }
 
-    /** Repeats a command until it has created a file, because keys are lost while the client has no connection. */
+    /** Repeats a command until it has created a file there, because keys are lost while the client has no connection. */
     void typeInRdpClient(LabUser user, String command, String file) {
         await("the RDP client's terminal creates " + file)
                 .atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> {
                     site.lab().typeIntoWindow(command + "\r");
-                    return Files.exists(server.file("/home/" + user.name() + "/" + file));
+                    return Files.exists(server.file("/home/" + user.name() + "/kept/" + file));
                 });
     }
 

@@ -1,0 +1,59 @@
+package io.usher.it.desktops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.usher.it.fixture.Stories;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What users get from a host with GNOME on Wayland. */
+@Stories
+@Tag("desktops")
+class GnomeStories {
+
+    private final InstalledSite site;
+    private final GnomeHost gnome;
+
+    GnomeStories(InstalledSite site) throws IOException {
+        this.site = site;
+        this.gnome = site.gnome();
+    }
+
+    @Test
+    void aTabAndAnRdpClientAreBackAtTheirWindowsAfterThePrimaryIsUnplugged() throws IOException {
+        gnome.publish("");
+        LabUser inTab = gnome.newUser();
+        LabUser inClient = gnome.newUser();
+        FailoverMachines machines = new FailoverMachines(site);
+        LabServer primary = machines.promoteHolder();
+        Path file = site.host().file("/root/gnome.rdp");
+        gnome.startBrowser("gnome-failover.mjs", inClient, file.toString()).awaitSuccess();
+        assertThat(file).content().contains("prompt for credentials:i:1");
+        site.afterStory(site.lab().openWithClientOf(site.host(), inClient, List.of("/root/gnome.rdp", "+auto-reconnect")));
+        RunningScript tab = gnome.startBrowser("gnome-failover.mjs", inTab, "work");
+        gnome.openTerminal(inClient);
+        tab.awaitOutput("working");
+
+        machines.unplug(primary);
+
+        tab.process().writeLine("");
+        gnome.typeInRdpClient(inClient, "touch after", "after");
+        tab.awaitSuccess();
+        site.lab().screenshot(Path.of("target/pictures/client-gnome.png"));
+        machines.plugIn(primary);
+        machines.awaitHealthy();
+    }
+
+    @Test
+    void aTabHasItsLayoutClipboardFilesPrinterSoundMicrophoneSecondMonitorAndLock() throws IOException {
+        gnome.publish("--microphone true --multiple-monitors true");
+        LabUser user = gnome.newUser();
+
+        gnome.startBrowser("gnome-tab.mjs", user, "").awaitSuccess();
+
+        gnome.awaitNothingLeft(user);
+    }
+}
