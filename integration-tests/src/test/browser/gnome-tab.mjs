@@ -139,8 +139,8 @@ async function story(page) {
   await page.addInitScript(listenFor, PITCH);
   await page.addInitScript(hearPlainly);
   for (const step of [
-    beginClean, resize, copyAndPaste, composeText, moveFilesAndPrint, hear, speak, useSecondMonitor, changeLayout, blockTransfers, lock,
-    logOut
+    beginClean, resize, copyAndPaste, composeText, moveFilesAndPrint, hear, speak, useSecondMonitor, changeLayout,
+    blockTransfers, lock, logOut
   ]) {
     await step(page);
   }

@@ -349,7 +349,7 @@ class PackageIT {
     private static Path made(String ending) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             List<Path> found = files.filter(file -> file.toString().endsWith(ending))
-                    .filter(file -> !file.getFileName().toString().startsWith("usher-host_"))
+                    .filter(file -> !file.getFileName().toString().startsWith("usher-host"))
                     .toList();
             assertThat(found).hasSize(1);
             return found.get(0);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Brings xrdp on a host that is in use up to date with what {@code host join} sets up. Restarts nothing. */
+/** Brings a host that is in use up to date with what {@code host join} sets up. Restarts nothing. */
 @Command(
         name = "setup",
         description = {
@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
             "Run it as root on a host that was configured by hand, or whose setup is incomplete. It also adds the PDF"
                     + " printer and the PAM rule for one-time passwords, corrects the keys of xrdp that Usher relies"
                     + " on, and keeps xrdp from admitting root and from connecting to other machines. Open sessions"
-                    + " stay; new ones get the helper."
+                    + " stay; new ones get the helper. On a GNOME host it only adds the printer."
         },
         footer = {"  usher host setup --dry-run", "  usher host setup", "  usher host setup --undo"})
 public final class HostSetupCommand extends SetupCommand {
@@ -71,13 +71,10 @@ public final class HostSetupCommand extends SetupCommand {
     @Override
     protected void finish(PrintWriter out) {
         if (undo) {
-            out.println("New sessions start without the session helper.");
-            return;
+            out.println("The host's setup is undone for new sessions.");
+        } else if (!isForPackage) {
+            out.println();
+            kind().advise(agent().host().pool(), out);
         }
-        if (isForPackage) {
-            return;
-        }
-        out.println();
-        kind().advise(agent().host().pool(), out);
     }
 }

@@ -60,6 +60,8 @@ class TransferFilterTest {
         TransferFilter closed = new TransferFilter(ChannelRules.blocking(Set.of(Transfer.TRANSFER_CLIPBOARD_TO_HOST)));
         assertThat(passes(closed, chunk(1005, WHOLE, 5, ""))).isTrue();
         assertThat(passes(closed, chunk(1005, WHOLE, 6, ""))).isTrue();
+        assertThat(passes(closed, chunk(1005, WHOLE, 12, ""))).isTrue();
+        assertThat(passes(closed, chunk(1005, WHOLE, 12, "secret"))).isFalse();
         assertThat(passes(closed, chunk(1005, FIRST, 5, "")))
                 .as("data would follow")
                 .isFalse();
