@@ -12,7 +12,7 @@ const SECRET_BYTES = 16;
 const CHECKSUM_BYTES = 4;
 
 const ABOUT = {
-  host: "A host is a machine with xrdp and a desktop environment that runs user sessions.",
+  host: "A host is a machine with a desktop environment that runs user sessions.",
   gateway: "A gateway is the single address that users connect to.",
   broker: "With three brokers, the site keeps working if one fails."
 };

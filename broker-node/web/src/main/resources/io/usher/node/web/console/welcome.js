@@ -23,7 +23,7 @@ export function welcome(has, { status, pools }) {
       ? "The site is running. Complete the first two steps to get a desktop."
       : "The site is running. An administrator needs to complete these steps."),
     element("ol", { class: "card steps", "aria-label": "Next steps" },
-      step("Add a host", has.host, "A machine with xrdp and a desktop. It appears here as soon as it has joined.",
+      step("Add a host", has.host, "A machine with a desktop. It appears here as soon as it has joined.",
         offer("Add a host", addMachine("host", pools), next(!has.host))),
       step("Publish a desktop", has.resource, "Makes a desktop available to users. Add a host first to create a pool.",
         pools.length > 0 && offer("Publish", publish({ pools, folders: [] }), next(has.host))),
