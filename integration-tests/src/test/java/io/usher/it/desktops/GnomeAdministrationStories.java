@@ -111,23 +111,28 @@ class GnomeAdministrationStories {
         gnome.awaitState(working, "ACTIVE");
 
         assertThat(host.type("ss -Hltn | awk '{ print $4 }' | grep -v :631$")).isEqualTo("*:3389\n");
-        assertThat(host.type("ps -o user:20= -p $(systemctl show -P MainPID usher-rdp)")).isEqualTo("usher-rdp\n");
-        List<String> entrances = host.type("find /run/usher-gnome -type s -o -type p").lines().toList();
+        assertThat(host.type("ps -o user:20= -p $(systemctl show -P MainPID usher-rdp)"))
+                .isEqualTo("usher-rdp\n");
+        List<String> entrances =
+                host.type("find /run/usher-gnome -type s -o -type p").lines().toList();
         assertThat(entrances).hasSize(6);
         for (String entrance : entrances) {
             assertThat(host.type("runuser -u " + curious.name() + " -- test -w " + entrance + " || echo closed"))
                     .as(entrance)
                     .isEqualTo("closed\n");
         }
-        assertThat(site.attempt("resource create editor2 --pool gnome --command-line xterm").output())
+        assertThat(site.attempt("resource create editor2 --pool gnome --command-line xterm")
+                        .output())
                 .contains("g1 runs GNOME, which cannot show an application without its desktop");
     }
 
     @Test
     void aHostWithoutItsRdpServerOrShellSaysWhatToDo() {
-        host.type("mv /usr/bin/gnome-shell /root && mv /var/lib/usher-agent/rdp /root && systemctl stop usher-rdp.service");
+        host.type(
+                "mv /usr/bin/gnome-shell /root && mv /var/lib/usher-agent/rdp /root && systemctl stop usher-rdp.service");
         site.afterStory(() -> {
-            host.type("mv /root/gnome-shell /usr/bin && mv /root/rdp /var/lib/usher-agent && systemctl restart usher-agent");
+            host.type(
+                    "mv /root/gnome-shell /usr/bin && mv /root/rdp /var/lib/usher-agent && systemctl restart usher-agent");
             eventually(() -> site.attempt("host check g1").output(), "(?s)RDP server +ok.*GNOME +ok");
         });
 
@@ -141,7 +146,8 @@ class GnomeAdministrationStories {
     void theCloneOfATemplateServesADesktopAndLeaves() throws IOException {
         LabServer clone = GnomeHost.boot(site, "g2");
         site.machines().type("g2", GnomeHost.installation().replaceFirst(" &&.*", ""));
-        Files.writeString(clone.file("/root/systemctl"), "#!/bin/sh\n[ $1 = poweroff ] || exec /bin/systemctl \"$@\"\n");
+        Files.writeString(
+                clone.file("/root/systemctl"), "#!/bin/sh\n[ $1 = poweroff ] || exec /bin/systemctl \"$@\"\n");
         clone.type("chmod +x systemctl && PATH=/root:$PATH usher host seal --yes");
         site.createPermanentPool("clones");
         String token = site.usher("token create host --pool clones").replaceFirst("(?s).*?(usher_\\S+).*", "$1");
@@ -169,7 +175,8 @@ class GnomeAdministrationStories {
     }
 
     private void order(String command, LabUser user) {
-        String action = site.usher("session " + command + " --user " + user.name()).replaceFirst("(?s).*actions/(\\S+).*", "$1");
+        String action = site.usher("session " + command + " --user " + user.name())
+                .replaceFirst("(?s).*actions/(\\S+).*", "$1");
         eventually(() -> site.usher("action get " + action), "DONE");
     }
 

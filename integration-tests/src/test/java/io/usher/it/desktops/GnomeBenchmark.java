@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class GnomeBenchmark {
     private static final int ROUNDS = 3;
-    private static final Path MOTION = InstalledMachines.SOURCE_TREE.resolve("integration-tests/src/test/python/motion.py");
+    private static final Path MOTION =
+            InstalledMachines.SOURCE_TREE.resolve("integration-tests/src/test/python/motion.py");
 
     @Test
     void gnomeBesideXfce(InstalledSite site) throws IOException {
@@ -31,7 +32,9 @@ class GnomeBenchmark {
             table.append(measure(site, gnome.server(), gnome.newUser(), "GNOME"));
         }
 
-        assertThat(Files.writeString(Path.of("target", "gnome-speed.txt"), table)).content().contains("frames a second");
+        assertThat(Files.writeString(Path.of("target", "gnome-speed.txt"), table))
+                .content()
+                .contains("frames a second");
     }
 
     private static String measure(InstalledSite site, LabServer host, LabUser user, String title) throws IOException {

@@ -48,7 +48,9 @@ final class GnomeHost {
                 .filter(text -> text.startsWith("g1# "))
                 .findFirst()
                 .orElseThrow();
-        assertThat(InstalledMachines.SOURCE_TREE.resolve("broker-node/docs/gnome.md")).content().contains(line);
+        assertThat(InstalledMachines.SOURCE_TREE.resolve("broker-node/docs/gnome.md"))
+                .content()
+                .contains(line);
         return line.substring("g1# ".length());
     }
 
@@ -97,11 +99,13 @@ final class GnomeHost {
     void awaitState(LabUser user, String state) {
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofMillis(500))
-                .untilAsserted(() ->
-                        assertThat(site.usher("session list --user " + user.name())).contains(" " + state + " "));
+                .untilAsserted(() -> assertThat(site.usher("session list --user " + user.name()))
+                        .contains(" " + state + " "));
     }
 
-    /** Repeats a command until it has created a file there, because keys are lost while the client has no connection. */
+    /**
+     * Repeats a command until it has created a file there, because keys are lost while the client has no connection.
+     */
     void typeInRdpClient(LabUser user, String command, String file) {
         await("the RDP client's terminal creates " + file)
                 .atMost(LIMIT)

@@ -32,7 +32,8 @@ class GnomeStories {
         Path file = site.host().file("/root/gnome.rdp");
         gnome.startBrowser("gnome-failover.mjs", inClient, file.toString()).awaitSuccess();
         assertThat(file).content().contains("prompt for credentials:i:1");
-        site.afterStory(site.lab().openWithClientOf(site.host(), inClient, List.of("/root/gnome.rdp", "+auto-reconnect")));
+        site.afterStory(
+                site.lab().openWithClientOf(site.host(), inClient, List.of("/root/gnome.rdp", "+auto-reconnect")));
         RunningScript tab = gnome.startBrowser("gnome-failover.mjs", inTab, "work");
         gnome.openTerminal(inClient);
         tab.awaitOutput("working");

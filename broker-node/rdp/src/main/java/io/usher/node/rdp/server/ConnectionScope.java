@@ -2,7 +2,6 @@ package io.usher.node.rdp.server;
 
 import io.usher.node.nla.NlaException;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.channels.ClosedChannelException;

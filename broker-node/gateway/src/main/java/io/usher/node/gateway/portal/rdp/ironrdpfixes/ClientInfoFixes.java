@@ -18,8 +18,8 @@ public final class ClientInfoFixes {
     private ClientInfoFixes() {}
 
     /**
-     * Defect: IronRDP forbids sound because it neither plays nor records, but the page does. xrdp ignores the flags. The
-     * filter of dynamic channels decides about the microphone. Remove when the web client has a backend for sound.
+     * Defect: IronRDP forbids sound because it neither plays nor records, but the page does. xrdp ignores the flags.
+     * The filter of dynamic channels decides about the microphone. Remove when the web client has a backend for sound.
      */
     public static int allowSound(int flags) {
         return (flags & ~INFO_NOAUDIOPLAYBACK) | INFO_AUDIOCAPTURE;
