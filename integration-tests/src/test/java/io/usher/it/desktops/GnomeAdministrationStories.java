@@ -42,6 +42,7 @@ class GnomeAdministrationStories {
         DesktopClient second = connect(user, user);
         first.awaitEnd(LIMIT);
         gnome.typeInRdpClient(user, "touch second", "second");
+        assertThat(events(user)).doesNotContain("disconnect", "without-ticket");
         gnome.inSession(user, "dbus-monitor interface=org.freedesktop.Notifications >heard 2>&1 &");
         eventually(() -> gnome.inSession(user, "cat heard"), "NameLost");
         order("message --title Notice --text <b>&", user);
@@ -74,7 +75,7 @@ class GnomeAdministrationStories {
         assertThat(gnome.processes(user).lines()).isSubsetOf("systemd", "(sd-pam)");
 
         DesktopClient crashing = connect(user, user);
-        gnome.awaitState(user, "ACTIVE");
+        awaitDesktop(host, user);
         host.type("pkill -KILL -u " + user.name() + " -x gnome-shell");
         crashing.awaitEnd(LIMIT);
         eventually(() -> events(user), "session-end .* crashed");
@@ -108,7 +109,7 @@ class GnomeAdministrationStories {
         LabUser working = gnome.newUser();
         LabUser curious = gnome.newUser();
         connect(working, working);
-        gnome.awaitState(working, "ACTIVE");
+        awaitDesktop(host, working);
 
         assertThat(host.type("ss -Hltn | awk '{ print $4 }' | grep -v :631$")).isEqualTo("*:3389\n");
         assertThat(host.type("ps -o user:20= -p $(systemctl show -P MainPID usher-rdp)"))
@@ -159,7 +160,7 @@ class GnomeAdministrationStories {
         LabUser user = site.newUser();
         clone.type(InstalledSite.commandToAdd(user));
         connect(user, user);
-        gnome.awaitState(user, "ACTIVE");
+        awaitDesktop(clone, user);
         order("log-off --yes", user);
         assertThat(clone.type("usher host leave --yes; ss -Hltn; systemctl is-active usher-rdp.service || true"))
                 .contains("no longer a host", "inactive")
@@ -175,9 +176,18 @@ class GnomeAdministrationStories {
     }
 
     private void order(String command, LabUser user) {
-        String action = site.usher("session " + command + " --user " + user.name())
-                .replaceFirst("(?s).*actions/(\\S+).*", "$1");
-        eventually(() -> site.usher("action get " + action), "DONE");
+        site.usher("session " + command + " --user " + user.name());
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(
+                                site.usher("action list --user " + user.name()).lines())
+                        .hasSizeGreaterThan(1)
+                        .allMatch(line -> line.matches("NAME .*|.* DONE .*")));
+    }
+
+    /** A session is active as soon as its ticket is in. The proxy to its screen comes last. */
+    private static void awaitDesktop(LabServer server, LabUser user) {
+        eventually(() -> server.type("pgrep -a -u " + user.name() + " || true"), "systemd-socket-proxyd");
     }
 
     private String events(LabUser user) {

@@ -57,8 +57,9 @@ public final class GnomeSessionSource implements SessionSource {
         return found;
     }
 
-    /** Disconnects the desktop's earlier client. */
+    /** Disconnects the desktop's earlier client. The session stays active meanwhile, as its new ticket has said. */
     void attach(Screen screen) {
+        lastInput(key(screen)).ifPresent(screen::input);
         Optional.ofNullable(screens.put(key(screen), screen)).ifPresent(Screen::close);
     }
 
