@@ -59,8 +59,9 @@ def start_helper(folder: Path, login: Login) -> subprocess.Popen[bytes]:
         pipe.write(login.take_password())
     with listen(folder / "helper") as listener, open(reader, "rb"):
         return subprocess.Popen(
-            [sys.executable, "-ISBXutf8", str(FOLDER.parent), "--gnome", str(reader)], stdin=listener, pass_fds=[reader],
-            env={**login.variables, "USHER_LOCK": str(folder / "lock")}, preexec_fn=login.become_user)
+            [sys.executable, "-ISBXutf8", str(FOLDER.parent), "--gnome", str(reader)],
+            stdin=listener.fileno(), pass_fds=[reader], preexec_fn=login.become_user,
+            env={**login.variables, "USHER_LOCK": str(folder / "lock")})
 
 
 def open_lock(file: Path, login: Login) -> int:

@@ -33,7 +33,7 @@ class Screen:
         agent.sendall(secret.encode() + b"\n")
         with listen(self._socket) as listener:
             self._process = subprocess.Popen(
-                [FOLDER / "screen", f"{layout & 0xffffffff:08x}"], stdin=listener, stdout=agent,
+                [f"{FOLDER}/screen", f"{layout & 0xffffffff:08x}"], stdin=listener.fileno(), stdout=agent.fileno(),
                 env={**login.variables, "USHER_SECRET": secret}, preexec_fn=lambda: _isolate(login))
         # Either is readable when the screen is no longer of use.
         self.ends = [agent.fileno(), os.pidfd_open(self._process.pid)]

@@ -20,7 +20,7 @@ public final class GnomeChecks {
 
     private GnomeChecks() {}
 
-    /** @param missing returns the files that a desktop needs, and the machine lacks */
+    /** Returns the checks. The supplier has the files that a desktop needs, and the machine lacks. */
     public static HostChecks.OfKind of(HealthCheck rdpServer, Supplier<List<String>> missing, Duration interval) {
         return new HostChecks.OfKind(
                 List.of(

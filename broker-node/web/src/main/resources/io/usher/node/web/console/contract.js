@@ -294,8 +294,8 @@ export const MESSAGES = {
     "pendingCount": "number", "inFlightCount": "number", "etag": "text", "pendingLogonLimit": "number",
     "failedLogons": "number", "failuresExpireTime": "time", "lingerTimeout": "span", "disconnectedTimeout": "span",
     "routes": "Route[]", "labels": "Label[]", "agentlessAddress": "text", "sessionHelper": "flag",
-    "sessionHelperProblem": "text", "agentVersion": "text", "machine": "text", "power": "Power", "health": "HostHealth",
-    "trust": "HostTrust", "hold": "HostHold",
+    "sessionHelperProblem": "text", "desktopsOnly": "flag", "agentVersion": "text", "machine": "text", "power": "Power",
+    "health": "HostHealth", "trust": "HostTrust", "hold": "HostHold",
   },
   "HostHealth": {
     "state": "text", "stateTime": "time", "problems": "HealthProblem[]", "retryTime": "time", "logonDuration": "span",
