@@ -59,7 +59,7 @@ class BrowserPacketsTest {
                 .setUnsignedShortLE(CORE + 140, 24)
                 .setUnsignedShortLE(CORE + 144, 2)
                 .appendBuffer(erectDomain())
-                .appendBuffer(clientInfo(0x18, List.of("", "jürgen", LOGON.password(), "lowriter", "")))
+                .appendBuffer(clientInfo(0x200018, List.of("", "jürgen", LOGON.password(), "lowriter", "")))
                 .appendBuffer(confirmActive(4))
                 .appendBuffer(keys)
                 .appendBuffer(confirmActive(4));
@@ -74,17 +74,17 @@ class BrowserPacketsTest {
         Buffer edited = PacketEdits.clientInfo(
                 clientInfo(0x18, List.of("", "root", "guess", "", "")), new LogonData("bob", "", "", 0));
 
-        assertThat(edited).isEqualTo(clientInfo(0x10, List.of("", "bob", "", "", "")));
+        assertThat(edited).isEqualTo(clientInfo(0x200010, List.of("", "bob", "", "", "")));
     }
 
     @Test
-    void theHostGetsAnIpv6AddressWithoutItsScopeAndMaySendSound() throws IOException {
+    void theHostGetsAnIpv6AddressWithoutItsScopeAndMayPlayAndRecordSound() throws IOException {
         List<String> texts = List.of("", "bob", "", "", "");
         LogonData logon = new LogonData("bob", "", "", 0)
                 .from(new LogonData.Client(InetAddress.getByName("fe80::7%1"), Optional.empty()));
 
         assertThat(PacketEdits.clientInfo(clientInfo(0x80010, texts), logon))
-                .isEqualTo(clientInfo(0x10, texts, 0x17, "fe80:0:0:0:0:0:0:7"));
+                .isEqualTo(clientInfo(0x200010, texts, 0x17, "fe80:0:0:0:0:0:0:7"));
     }
 
     @Test
