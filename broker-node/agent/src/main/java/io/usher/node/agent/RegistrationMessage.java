@@ -77,7 +77,7 @@ final class RegistrationMessage {
     void heard(ConnectResponse message) {
         // The site may have just reached the level at which it takes the domain.
         isDue |= message.hasUserNames()
-                && sent.hasAccountDomain()
+                && sent.getTraits().hasAccountDomain()
                 && SiteNames.of(message.getUserNames(), Optional.empty()).awaitsDomain();
         if (record.isPresent() && message.hasRegistered()) {
             record.get().registered(message.getRegistered());
@@ -104,7 +104,8 @@ final class RegistrationMessage {
     private ConnectRequest.Register current() {
         ConnectRequest.Register.Builder register = constant.toBuilder();
         domain().ifPresent(own ->
-                register.getAccountDomainBuilder().setName(own.name()).setShortName(own.shortName()));
+                register.getTraitsBuilder().getAccountDomainBuilder().setName(own.name()).setShortName(own.shortName()));
+        register.getTraitsBuilder().setDesktopsOnly(sessions.hasDesktopsOnly());
         return helpers.describe(register)
                 .setEndpoint(endpoint.get())
                 .setSessionLimit(sessions.sessionLimit())

@@ -166,7 +166,6 @@ final class SessionHelpers implements Launches.Host, OwnerCheck.Host {
     /** Adds what the host can do to its registration. */
     ConnectRequest.Register.Builder describe(ConnectRequest.Register.Builder register) {
         return register.setOneSessionPerUser(xrdp.isPresent() || source.hasDesktopsOnly())
-                .setDesktopsOnly(source.hasDesktopsOnly())
                 .setSessionHelper(xrdp.isPresent() && problem.isEmpty())
                 .setSessionHelperProblem(problem.orElse(""));
     }

@@ -30,8 +30,8 @@ import picocli.CommandLine.Mixin;
         name = "seal",
         description = {
             "Turn this machine into a template from which pools create hosts, and switch it off.",
-            "Run it as root. It sets the machine up as 'usher host join' does, and deletes the machine's keys and ids. Each"
-                    + " clone makes its own at its first boot, and joins the site."
+            "Run it as root. It sets the machine up as 'usher host join' does, and deletes the machine's keys and ids."
+                    + " Each clone makes its own at its first boot, and joins the site."
         },
         footer = {"  usher host seal --dry-run", "  usher host seal"})
 public final class HostSealCommand extends SetupCommand {

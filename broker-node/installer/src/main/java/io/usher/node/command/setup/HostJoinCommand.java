@@ -24,9 +24,9 @@ import picocli.CommandLine.Option;
         name = "join",
         description = {
             "Join this machine to a site as a session host.",
-            "Run it as root. It puts xrdp or GNOME behind the agent, which admits only users with a ticket, and returns when"
-                    + " the host is up. 'usher host leave' undoes it. If it fails or is interrupted, it is safe"
-                    + " to run again."
+            "Run it as root. It puts xrdp or GNOME behind the agent, which admits only users with a ticket, and"
+                    + " returns when the host is up. 'usher host leave' undoes it. If it fails or is interrupted, it is"
+                    + " safe to run again."
         },
         footer = {"  usher host join usher_AQIG… --pool office", "  usher host join usher_AQIG… --pool office --dry-run"
         })

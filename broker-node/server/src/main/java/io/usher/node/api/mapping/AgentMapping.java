@@ -97,7 +97,7 @@ public final class AgentMapping {
                 Optional.of(problem).filter(text -> !text.isEmpty()),
                 Optional.of(version).filter(text -> !text.isEmpty()),
                 register.getAcceptsFileTickets(),
-                register.getDesktopsOnly());
+                register.getTraits().getDesktopsOnly());
     }
 
     public static HostPing toPing(ConnectRequest.Ping ping, HostId host, HostIncarnation incarnation) {
