@@ -83,7 +83,14 @@ class PackageIT {
 
         assertThat(run("find", "-L", session.toString(), "-type", "f", "-perm", "755", "-printf", "%P\\n")
                         .lines())
-                .containsExactlyInAnyOrder("usher-session", "show-message", "share-screen", "check-channel", "gnome/lock", "gnome/screen", "gnome/message");
+                .containsExactlyInAnyOrder(
+                        "usher-session",
+                        "show-message",
+                        "share-screen",
+                        "check-channel",
+                        "gnome/lock",
+                        "gnome/screen",
+                        "gnome/message");
         assertThat(session.resolve("usher-session").toRealPath())
                 .as("where SELinux allows an entry point")
                 .startsWith(tree.toRealPath().resolve("usr/libexec"));

@@ -103,8 +103,10 @@ final class RegistrationMessage {
 
     private ConnectRequest.Register current() {
         ConnectRequest.Register.Builder register = constant.toBuilder();
-        domain().ifPresent(own ->
-                register.getTraitsBuilder().getAccountDomainBuilder().setName(own.name()).setShortName(own.shortName()));
+        domain().ifPresent(own -> register.getTraitsBuilder()
+                .getAccountDomainBuilder()
+                .setName(own.name())
+                .setShortName(own.shortName()));
         register.getTraitsBuilder().setDesktopsOnly(sessions.hasDesktopsOnly());
         return helpers.describe(register)
                 .setEndpoint(endpoint.get())

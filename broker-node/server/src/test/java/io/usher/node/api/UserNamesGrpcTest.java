@@ -157,7 +157,10 @@ class UserNamesGrpcTest {
             for (String domain : List.of("Corp.Example", "partner.example")) {
                 ConnectRequest.Builder message =
                         FakeAgent.registration("h" + domain.length(), "pools/office", "first").toBuilder();
-                message.getRegisterBuilder().getTraitsBuilder().getAccountDomainBuilder().setName(domain);
+                message.getRegisterBuilder()
+                        .getTraitsBuilder()
+                        .getAccountDomainBuilder()
+                        .setName(domain);
                 new FakeAgent(fresh).say(message.build());
             }
             fresh.broker.apply(new UpdateSiteConfig(

@@ -234,7 +234,8 @@ public final class AgentStream implements StreamObserver<ConnectRequest> {
                         .<CompletionStage<Registered>>map(CompletableFuture::completedFuture)
                         .orElseGet(() -> commit(call, found.value().command())))
                 .thenCompose(this::begin)
-                .thenCompose(begun -> ReportedDomain.adopt(call, register.getTraits().getAccountDomain()));
+                .thenCompose(
+                        begun -> ReportedDomain.adopt(call, register.getTraits().getAccountDomain()));
     }
 
     private Checked check(RegisterHost command, BrokerView view) {
