@@ -43,6 +43,7 @@ class GnomeStories {
         tab.process().writeLine("");
         gnome.typeInRdpClient(inClient, "touch after", "after");
         tab.awaitSuccess();
+        assertThat(site.usher("report events --user " + inTab.name())).doesNotContain("without-ticket");
         site.lab().screenshot(Path.of("target/pictures/client-gnome.png"));
         machines.plugIn(primary);
         machines.awaitHealthy();

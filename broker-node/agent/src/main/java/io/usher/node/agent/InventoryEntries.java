@@ -1,6 +1,7 @@
 package io.usher.node.agent;
 
 import io.usher.core.model.host.InventoryEntry;
+import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.session.SessionId;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.proto.v1.ConnectRequest;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Describes observed sessions to the brokers. The agent asks at every step, so the last list is kept. */
@@ -16,15 +18,26 @@ final class InventoryEntries {
     private List<ObservedSession> observed = List.of();
     private Map<String, SessionId> sessionOfKey = Map.of();
     private Map<SessionId, String> arrivals = Map.of();
+    private Set<SessionId> takenOver = Set.of();
     private List<ConnectRequest.InventoryEntry> entries = List.of();
 
-    /** @param users of the sessions to which somebody was admitted who has not been seen at a desktop yet */
+    /**
+     * @param users of the sessions to which somebody was admitted who has not been seen at a desktop yet
+     * @param taken the sessions in which a client has replaced another
+     */
     List<ConnectRequest.InventoryEntry> of(
-            List<ObservedSession> sessions, Map<String, SessionId> ids, Map<SessionId, String> users) {
-        if (!sessions.equals(observed) || !ids.equals(sessionOfKey) || !users.equals(arrivals)) {
+            List<ObservedSession> sessions,
+            Map<String, SessionId> ids,
+            Map<SessionId, String> users,
+            Set<SessionId> taken) {
+        if (!sessions.equals(observed)
+                || !ids.equals(sessionOfKey)
+                || !users.equals(arrivals)
+                || !taken.equals(takenOver)) {
             observed = sessions;
             sessionOfKey = new HashMap<>(ids);
             arrivals = new HashMap<>(users);
+            takenOver = Set.copyOf(taken);
             entries = describe();
         }
         return entries;
@@ -38,7 +51,10 @@ final class InventoryEntries {
             // A user who returns to an existing session no longer counts as disconnected.
             boolean isArriving =
                     id.filter(known -> unseen.remove(known) != null).isPresent();
-            described.add(entry(session, id, isArriving));
+            // The earlier client may have been taken for the new one, and so have ended its arrival.
+            boolean isBetweenClients = session.state() == ObservedState.DISCONNECTED
+                    && id.filter(takenOver::contains).isPresent();
+            described.add(entry(session, id, isArriving || isBetweenClients));
         }
         unseen.forEach((id, user) -> described.add(ConnectRequest.InventoryEntry.newBuilder()
                 .setKey(InventoryEntry.ARRIVING_KEY + id)

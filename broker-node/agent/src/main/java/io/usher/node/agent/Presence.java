@@ -14,7 +14,6 @@ import io.usher.node.ticket.Fingerprint;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse.Binding;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -43,16 +41,10 @@ final class Presence {
     private final Map<String, SessionId> sessionOfKey = new HashMap<>();
     private final InventoryEntries inventory = new InventoryEntries();
     private final Map<SessionId, Arrival> arrivals = new TreeMap<>();
-    /** The sessions of connected clients, once for each client. */
-    private final List<SessionId> connected = new ArrayList<>();
-    /** Completes when the connected clients of a session have to be closed. */
-    private final Map<SessionId, CompletableFuture<Void>> clientEnds = new TreeMap<>();
+    private final ConnectedClients connected = new ConnectedClients();
 
     /** The sessions whose client may connect again with its .rdp file. */
     private final Set<SessionId> expectedBack = new TreeSet<>();
-
-    /** The sessions whose connected clients make way for the next one. */
-    private final Set<SessionId> superseded = new TreeSet<>();
 
     /** The sessions/{session} for which a portal has prepared a logon and has not connected yet. */
     private final Set<String> portalLogons = Collections.newSetFromMap(CacheBuilder.newBuilder()
@@ -114,11 +106,7 @@ final class Presence {
      * @return completes when the client has to be closed
      */
     CompletionStage<Void> connected(SessionId session) {
-        if (superseded.remove(session)) {
-            closeClients(session);
-        }
-        connected.add(session);
-        return clientEnds.computeIfAbsent(session, first -> new CompletableFuture<>());
+        return connected.add(session);
     }
 
     /**
@@ -133,16 +121,16 @@ final class Presence {
 
     /** Returns whether a session can take another client. Those that it has make way for an authenticated user. */
     boolean makeRoom(SessionId session) {
-        boolean isFull = Collections.frequency(connected, session) >= MAX_CLIENTS;
+        boolean isFull = connected.count(session) >= MAX_CLIENTS;
         if (isFull && portalLogons.contains(AgentResourceNames.session(session))) {
-            superseded.add(session);
+            connected.supersede(session);
             return true;
         }
         return !isFull;
     }
 
     void closeClients(SessionId session) {
-        Optional.ofNullable(clientEnds.remove(session)).ifPresent(end -> end.complete(null));
+        connected.close(session);
     }
 
     /**
@@ -155,7 +143,7 @@ final class Presence {
         desktop(session)
                 .map(desktop -> sessionOfKey.get(desktop.key()))
                 .filter(connected::contains)
-                .ifPresent(superseded::add);
+                .ifPresent(connected::supersede);
     }
 
     boolean expectsPortalLogon(String session) {
@@ -191,8 +179,6 @@ final class Presence {
         connected.remove(session);
         arrivals.computeIfPresent(session, (same, arrival) -> arrival.leftAt(now));
         if (!connected.contains(session)) {
-            clientEnds.remove(session);
-            superseded.remove(session);
             // No inventory is sent while a user's name is unknown, and a user who has left is not worth a long wait.
             unnamed.computeIfPresent(
                     session, (same, arrival) -> new UnnamedArrival(arrival.user(), now.plus(LATE_DESKTOP)));
@@ -201,7 +187,7 @@ final class Presence {
 
     /** Records that an admitted client will get no desktop, unless another client of the session is connected. */
     void cameToNothing(SessionId session) {
-        if (Collections.frequency(connected, session) <= 1) {
+        if (connected.count(session) <= 1) {
             arrivals.remove(session);
             unnamed.remove(session);
         }
@@ -346,7 +332,11 @@ final class Presence {
 
     /** Returns the inventory. */
     List<ConnectRequest.InventoryEntry> entries() {
-        return inventory.of(observed.orElse(List.of()), sessionOfKey, Maps.transformValues(arrivals, Arrival::user));
+        return inventory.of(
+                observed.orElse(List.of()),
+                sessionOfKey,
+                Maps.transformValues(arrivals, Arrival::user),
+                connected.takenOver());
     }
 
     private void nameArrivals() {

@@ -73,6 +73,24 @@ class PresenceTest {
     }
 
     @Test
+    void aSessionIsNotDisconnectedBetweenAClientAndTheTabThatReplacesIt() {
+        presence.arrived(SESSION, "alice", NOW);
+        presence.observe(List.of(desktop(ObservedState.ACTIVE)), NOW);
+        presence.connected(SESSION);
+        presence.expectPortalLogon(AgentResourceNames.session(SESSION));
+        presence.arrived(SESSION, "alice", NOW);
+        presence.connected(SESSION);
+        presence.observe(List.of(desktop(ObservedState.ACTIVE)), NOW);
+
+        presence.left(SESSION, NOW);
+        presence.observe(List.of(desktop(ObservedState.DISCONNECTED)), NOW);
+        assertThat(presence.entries()).containsExactly(entry(ConnectRequest.InventoryEntry.State.STATE_ARRIVING));
+
+        presence.left(SESSION, NOW);
+        assertThat(presence.entries()).containsExactly(entry(ConnectRequest.InventoryEntry.State.STATE_DISCONNECTED));
+    }
+
+    @Test
     void forgetsAnArrivalThatLedToNothing() {
         presence.arrived(SESSION, "alice", NOW);
 
