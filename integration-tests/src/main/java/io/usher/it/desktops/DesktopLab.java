@@ -194,6 +194,11 @@ public final class DesktopLab implements AutoCloseable {
         client.run("env", "DISPLAY=" + DISPLAY, "xdotool", "mousemove", "200", "200", "type", text);
     }
 
+    /** Runs a shell line on the client machine's screen. */
+    String onClientScreen(String line) {
+        return client.run("env", "DISPLAY=" + DISPLAY, "sh", "-c", line);
+    }
+
     /** Starts a client with these arguments in this machine's network, where the portals are. */
     DesktopClient openOnLoopback(LabUser user, List<String> arguments) {
         return startClient(client.intoAllButItsNetwork(), user, arguments, 0);

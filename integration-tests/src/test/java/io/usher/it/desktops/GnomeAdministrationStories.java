@@ -1,5 +1,6 @@
 package io.usher.it.desktops;
 
+import static io.usher.it.desktops.GnomeHost.eventually;
 import static io.usher.it.desktops.InstalledSite.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -192,11 +192,5 @@ class GnomeAdministrationStories {
 
     private String events(LabUser user) {
         return site.usher("report events --user " + user.name());
-    }
-
-    private static void eventually(Supplier<String> output, String pattern) {
-        await().atMost(LIMIT)
-                .pollInterval(Duration.ofMillis(500))
-                .untilAsserted(() -> assertThat(output.get()).containsPattern(pattern));
     }
 }

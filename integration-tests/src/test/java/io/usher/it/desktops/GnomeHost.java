@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /** The host g1 of an {@link InstalledSite}, in the pool {@code gnome}, as the README's line for GNOME makes it. */
 final class GnomeHost {
@@ -130,5 +131,11 @@ final class GnomeHost {
     /** Starts a script for which {@code onHost} and {@code inSession} mean this host. */
     RunningScript startBrowser(String script, LabUser user, String argument) throws IOException {
         return site.startBrowser(server, script, InstalledSite.SHARED_PORTAL, user.name(), user.password(), argument);
+    }
+
+    static void eventually(Supplier<String> output, String pattern) {
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(output.get()).containsPattern(pattern));
     }
 }

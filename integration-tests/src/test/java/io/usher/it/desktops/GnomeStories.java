@@ -1,6 +1,8 @@
 package io.usher.it.desktops;
 
+import static io.usher.it.desktops.GnomeHost.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.usher.it.fixture.Stories;
 import java.io.IOException;
@@ -47,6 +49,33 @@ class GnomeStories {
         site.lab().screenshot(Path.of("target/pictures/client-gnome.png"));
         machines.plugIn(primary);
         machines.awaitHealthy();
+    }
+
+    @Test
+    void anRdpClientHasItsClipboardSoundAndMicrophone() throws IOException {
+        if (Headset.IS_AVAILABLE) {
+            Headset.start(site);
+        }
+        gnome.publish("--microphone true");
+        LabUser user = gnome.newUser();
+        String file = site.host().file("/root/gnome.rdp").toString();
+        gnome.startBrowser("gnome-failover.mjs", user, file).awaitSuccess();
+        site.afterStory(site.lab().openWithClientOf(site.host(), user, List.of("/root/gnome.rdp"), Headset.VARIABLE));
+        gnome.openTerminal(user);
+
+        site.lab().onClientScreen("echo from-client | xclip -selection clipboard >/dev/null 2>&1");
+        eventually(() -> gnome.inSession(user, "wl-paste 2>&1 || true"), "from-client");
+        gnome.inSession(user, "wl-copy from-host >/dev/null 2>&1");
+        eventually(() -> site.lab().onClientScreen("xclip -o -selection clipboard 2>&1 || true"), "from-host");
+
+        if (Headset.IS_AVAILABLE) {
+            gnome.inSession(user, "pw-play --raw - </dev/urandom >/dev/null 2>&1 &");
+            eventually(() -> site.host().type(Headset.VARIABLE + " pactl list sink-inputs"), "(?i)freerdp");
+            String record = "timeout 3 pw-record --raw - | tr -d '\\0' | wc -c";
+            await("a recording that is not silent")
+                    .atMost(InstalledSite.LIMIT)
+                    .until(() -> Integer.parseInt(gnome.inSession(user, record).strip()) > Headset.AUDIBLE_BYTES);
+        }
     }
 
     @Test
