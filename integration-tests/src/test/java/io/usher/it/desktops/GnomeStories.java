@@ -60,7 +60,7 @@ class GnomeStories {
         LabUser user = gnome.newUser();
         String file = site.host().file("/root/gnome.rdp").toString();
         gnome.startBrowser("gnome-failover.mjs", user, file).awaitSuccess();
-        site.afterStory(site.lab().openWithClientOf(site.host(), user, List.of("/root/gnome.rdp"), Headset.VARIABLE));
+        site.afterStory(site.lab().openWithClientOf(site.host(), user, List.of("/root/gnome.rdp", "/sound"), Headset.VARIABLE));
         gnome.openTerminal(user);
 
         site.lab().onClientScreen("echo from-client | xclip -selection clipboard >/dev/null 2>&1");
