@@ -75,6 +75,12 @@ final class GnomeHost {
         site.afterStory(() -> site.usher("resource delete " + RESOURCE + " --yes"));
     }
 
+    /** Runs a shell line in the folder of the RDP server's certificate, and restarts the agent. */
+    void changeCertificate(String line) {
+        server.type("cd /var/lib/usher-agent/rdp && " + line + " && systemctl restart usher-agent");
+        eventually(() -> site.attempt("host check g1").output(), "RDP server +ok");
+    }
+
     /** Creates an account on both hosts of the site. Its desktop ends with the story. */
     LabUser newUser() {
         LabUser user = site.newUser();

@@ -60,7 +60,8 @@ class GnomeStories {
         LabUser user = gnome.newUser();
         String file = site.host().file("/root/gnome.rdp").toString();
         gnome.startBrowser("gnome-failover.mjs", user, file).awaitSuccess();
-        site.afterStory(site.lab().openWithClientOf(site.host(), user, List.of("/root/gnome.rdp", "/sound"), Headset.VARIABLE));
+        site.afterStory(
+                site.lab().openWithClientOf(site.host(), user, List.of("/root/gnome.rdp", "/sound"), Headset.VARIABLE));
         gnome.openTerminal(user);
 
         site.lab().onClientScreen("echo from-client | xclip -selection clipboard >/dev/null 2>&1");
@@ -81,6 +82,9 @@ class GnomeStories {
     @Test
     void aTabHasItsLayoutClipboardFilesPrinterSoundMicrophoneSecondMonitorAndLock() throws IOException {
         gnome.publish("--microphone true --multiple-monitors true");
+        // The gateway accepts only the certificate that the agent has read.
+        gnome.changeCertificate("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=g1 -keyout rdp.key -out rdp.crt");
+        site.afterStory(() -> gnome.changeCertificate("rm rdp.key rdp.crt"));
         LabUser user = gnome.newUser();
 
         gnome.startBrowser("gnome-tab.mjs", user, "").awaitSuccess();

@@ -18,11 +18,11 @@ import java.util.Optional;
  *
  * @param chain its own certificate first, each followed by that of its issuer, whatever the order in the file
  */
-record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
+public record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
 
     private static final byte[] PROBE = {1, 2, 3, 5, 8, 13, 21, 34};
 
-    TlsIdentity {
+    public TlsIdentity {
         chain = List.copyOf(chain);
     }
 
@@ -31,8 +31,12 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
         return "identity of " + chain.get(0).getSubjectX500Principal();
     }
 
-    /** @throws GeneralSecurityException when they cannot be used together; says why */
-    static TlsIdentity read(Path certificate, Path key) throws IOException, GeneralSecurityException {
+    /**
+     * Reads two files.
+     *
+     * @throws GeneralSecurityException when they cannot be used together; says why
+     */
+    public static TlsIdentity read(Path certificate, Path key) throws IOException, GeneralSecurityException {
         return of(certificate, Files.readAllBytes(certificate), key, Files.readAllBytes(key));
     }
 

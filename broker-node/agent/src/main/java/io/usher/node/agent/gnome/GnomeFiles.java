@@ -4,10 +4,12 @@ import io.usher.node.pki.Credentials;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.SelfSigned;
 import io.usher.node.rdp.server.RdpServer;
+import io.usher.node.tls.TlsIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,16 +60,21 @@ public final class GnomeFiles {
             Files.setPosixFilePermissions(RUNTIME.resolve(file), PosixFilePermissions.fromString("rw-r--r--"));
         }
         PemFiles.makeDirectory(KEYS);
-        return readOrCreate(KEYS, RdpServer.CREDENTIALS, host).certificate();
+        return readOrCreate(KEYS, RdpServer.CREDENTIALS, host);
     }
 
-    private static Credentials readOrCreate(Path folder, String name, String host) throws IOException {
+    private static X509Certificate readOrCreate(Path folder, String name, String host) throws IOException {
         Path certificate = folder.resolve(name + ".crt");
+        Path key = folder.resolve(name + ".key");
         if (Files.notExists(certificate)) {
             Credentials created = SelfSigned.of(host, Instant.now(), VALIDITY);
-            PemFiles.replaceSecret(folder.resolve(name + ".key"), PemFiles.text(created.key()));
+            PemFiles.replaceSecret(key, PemFiles.text(created.key()));
             PemFiles.replace(certificate, PemFiles.text(created.certificate()));
         }
-        return PemFiles.read(folder, name);
+        try {
+            return TlsIdentity.read(certificate, key).chain().getFirst();
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 }

@@ -1,17 +1,14 @@
 package io.usher.node.rdp.server;
 
-import io.usher.node.pki.Credentials;
-import io.usher.node.pki.PemFiles;
 import io.usher.node.telemetry.LogThreshold;
 import io.usher.node.telemetry.Logging;
+import io.usher.node.tls.ReloadedTls;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.util.Objects;
-import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -27,27 +24,17 @@ public final class RdpServer {
         Logging.start(LogThreshold.INFO);
         ServerSocketChannel listener = (ServerSocketChannel)
                 Objects.requireNonNull(System.inheritedChannel(), "only usher-rdp.socket starts this program");
-        serve(listener, PemFiles.read(Path.of(arguments[0]), CREDENTIALS), Path.of(arguments[1]));
-    }
-
-    /** Runs until the listener is closed. */
-    static void serve(ServerSocketChannel listener, Credentials credentials, Path agent)
-            throws IOException, GeneralSecurityException {
-        SSLSocketFactory tls = tls(credentials);
+        SSLSocketFactory tls = tls(Path.of(arguments[0]));
+        Path agent = Path.of(arguments[1]);
         while (true) {
             new ClientConnection(tls, agent).start(new UnixSocket(listener.accept()));
         }
     }
 
-    private static SSLSocketFactory tls(Credentials credentials) throws IOException, GeneralSecurityException {
-        char[] none = {};
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, none);
-        store.setKeyEntry(CREDENTIALS, credentials.key(), none, new Certificate[] {credentials.certificate()});
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, none);
+    private static SSLSocketFactory tls(Path folder) throws IOException, GeneralSecurityException {
+        KeyManager keys = ReloadedTls.key(folder.resolve(CREDENTIALS + ".crt"), folder.resolve(CREDENTIALS + ".key"));
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), null, null);
+        context.init(new KeyManager[] {keys}, null, null);
         return context.getSocketFactory();
     }
 }
