@@ -128,12 +128,11 @@ class GnomeAdministrationStories {
     }
 
     @Test
-    void aHostWithoutItsRdpServerOrShellSaysWhatToDo() {
+    void aHostWithoutItsRdpServerOrShellSaysWhatToDoAndRecovers() {
         host.type(
                 "mv /usr/bin/gnome-shell /root && mv /var/lib/usher-agent/rdp /root && systemctl stop usher-rdp.service");
         site.afterStory(() -> {
-            host.type(
-                    "mv /root/gnome-shell /usr/bin && mv /root/rdp /var/lib/usher-agent && systemctl restart usher-agent");
+            host.type("mv /root/gnome-shell /usr/bin && mv /root/rdp /var/lib/usher-agent");
             eventually(() -> site.attempt("host check g1").output(), "(?s)RDP server +ok.*GNOME +ok");
         });
 
