@@ -51,20 +51,25 @@ const brightness = (red, green, blue) => Math.abs(0.21 * red + 0.72 * green + 0.
 // Waits until the tab shows the host's screen, and that has a pixel of the color, if one is given.
 export async function awaitSamePixels(page, shell, rgb = [], errorOf = worstChannel) {
   for (const deadline = Date.now() + TIMEOUT; ; await pause(200)) {
-    const host = (await hostScreen(shell)).data;
+    const { width, data: host } = await hostScreen(shell);
     const tab = Buffer.from((await page.evaluate(readCanvas)).split(",")[1], "base64");
     let [worst, mean] = [0, 0];
+    const wrong = [];
     for (let at = 0; at < host.length; at += 4) {
       const error = errorOf(host[at + 2] - tab[at], host[at + 1] - tab[at + 1], host[at] - tab[at + 2]);
       worst = Math.max(worst, error);
       mean += 4 * error / host.length;
+      if (error >= TOLERANCE) {
+        wrong.push(at / 4);
+      }
     }
     const result = `the tab differs from the host by ${mean.toFixed(2)} on average, and by ${worst.toFixed()} at most`;
     if (host.includes(Buffer.from(rgb).reverse()) && worst < TOLERANCE && mean < MEAN_TOLERANCE) {
       console.log(result);
       return;
     }
-    assert.ok(Date.now() < deadline, result);
+    const places = wrong.slice(0, 5).map((at) => `${at % width},${Math.floor(at / width)}`).join(" ");
+    assert.ok(Date.now() < deadline, `${result}; wrong pixels: ${wrong.length}, the first at ${places}`);
   }
 }
 
