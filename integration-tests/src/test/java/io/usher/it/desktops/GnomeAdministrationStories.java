@@ -105,6 +105,32 @@ class GnomeAdministrationStories {
     }
 
     @Test
+    void aClientWaitsAtAnEmptyScreenForASlowDesktopOrItsFailure() throws IOException {
+        LabUser patient = gnome.newUser();
+        connectToHeldDesktop(patient);
+        site.lab().typeIntoWindow("too early");
+        host.type("rm /home/" + patient.name() + "/hold");
+        gnome.openTerminal(patient);
+        order("log-off --yes", patient);
+
+        LabUser unlucky = gnome.newUser();
+        DesktopClient client = connectToHeldDesktop(unlucky);
+        host.type("pkill -KILL -u " + unlucky.name());
+        client.awaitEnd(LIMIT);
+        assertThat(site.lab().clientLog(unlucky)).content().contains("ERRINFO_SERVER_DENIED_CONNECTION");
+    }
+
+    /** The desktop starts once the file "hold" is gone. A client that has its window no longer times out. */
+    private DesktopClient connectToHeldDesktop(LabUser user) throws IOException {
+        host.type("cd /home/" + user.name()
+                + " && touch hold && echo 'while [ -e ~/hold ]; do sleep 0.2; done' >.profile");
+        DesktopClient client = connect(user, user);
+        eventually(() -> site.lab().onClientScreen("xdotool search --name FreeRDP || true"), "\\d");
+        eventually(() -> gnome.processes(user), "sleep");
+        return client;
+    }
+
+    @Test
     void usersReachNothingOfEachOtherAndNoPortButTheAgents() throws IOException {
         LabUser working = gnome.newUser();
         LabUser curious = gnome.newUser();

@@ -29,6 +29,9 @@ final class ClientConnection {
     /** A user may first be asked about the certificate, and a desktop starts slowly in a logon storm. */
     private static final Duration LOGON_LIMIT = Duration.ofMinutes(4);
 
+    /** Well within a client's time limit, and enough to refuse a password before the client opens its window. */
+    private static final Duration EMPTY_SCREEN_DELAY = Duration.ofSeconds(4);
+
     private static final Duration INPUT_INTERVAL = Duration.ofSeconds(1);
 
     private final ConnectionScope scope = new ConnectionScope();
@@ -44,9 +47,15 @@ final class ClientConnection {
     void start(Socket socket) throws IOException {
         scope.own(socket);
         scope.start(() -> serve(socket));
+        unlessJoinedWithin(LOGON_LIMIT, () -> {
+            throw new ProtocolException("expected a logon within " + LOGON_LIMIT.toMinutes() + " minutes");
+        });
+    }
+
+    private void unlessJoinedWithin(Duration time, ConnectionScope.Task task) {
         scope.start(() -> {
-            if (!joined.await(LOGON_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new ProtocolException("expected a logon within " + LOGON_LIMIT.toMinutes() + " minutes");
+            if (!joined.await(time.toSeconds(), TimeUnit.SECONDS)) {
+                task.run();
             }
             Thread.currentThread().join();
         });
@@ -63,16 +72,32 @@ final class ClientConnection {
         SSLSocket secure = (SSLSocket) tls.createSocket(socket, null, true);
         PacketStream client = new PacketStream(secure.getInputStream(), secure.getOutputStream());
         ClientLogon logon = ClientLogon.read(client, first.protocols());
+        WaitingClient waiting = new WaitingClient(client, logon.settings());
         if (!logon.settings().hasGraphicsPipeline()) {
             LOG.warn("refusing a client without the graphics pipeline, which GNOME needs");
-            ClientLogon.refuse(client, LogonAnswer.Refusal.NO_GRAPHICS_PIPELINE);
+            waiting.refuse(LogonAnswer.Refusal.NO_GRAPHICS_PIPELINE);
             return;
+        }
+        // A tab has no time limit, and shows the user that it is waiting.
+        if (logon.settings().channel(HelperChannel.NAME).isEmpty()) {
+            unlessJoinedWithin(EMPTY_SCREEN_DELAY, waiting::showEmptyScreen);
         }
         Socket agent = scope.own(UnixSocket.connect(agentSocket));
         switch (ask(agent, first.token().get(), logon)) {
-            case LogonAnswer.Refusal refusal -> ClientLogon.refuse(client, refusal);
-            case LogonAnswer.Screen screen -> relay(client, logon, screen, agent);
+            case LogonAnswer.Refusal refusal -> waiting.refuse(refusal);
+            case LogonAnswer.Screen screen -> {
+                // The user controls the other end, which may ignore that it has to disconnect.
+                scope.start(() -> agent.getInputStream().read());
+                PacketStream desktop = DesktopLogon.authenticate(connect(screen, "screen"), screen.secret());
+                desktop.send(waiting.activate(DesktopLogon.repeat(logon, desktop)));
+                joined.countDown();
+                relay(client, desktop, logon.settings(), screen, agent);
+            }
         }
+    }
+
+    private Socket connect(LogonAnswer.Screen screen, String name) throws IOException {
+        return scope.own(UnixSocket.connect(screen.folder().resolve(name)));
     }
 
     private static LogonAnswer ask(Socket agent, String token, ClientLogon logon) throws IOException {
@@ -83,18 +108,13 @@ final class ClientConnection {
         return LogonAnswer.read(new DataInputStream(agent.getInputStream()));
     }
 
-    private void relay(PacketStream client, ClientLogon logon, LogonAnswer.Screen screen, Socket agent)
-            throws IOException, InterruptedException, NlaException {
-        // The user controls the other end, which may ignore that it has to disconnect.
-        scope.start(() -> agent.getInputStream().read());
-        Socket socket = scope.own(UnixSocket.connect(screen.folder().resolve("screen")));
-        PacketStream desktop = DesktopLogon.authenticate(socket, screen.secret());
-        DesktopLogon.repeat(logon, desktop);
-        joined.countDown();
-        Optional<HelperChannel> helper = logon.settings().channel(HelperChannel.NAME).stream()
+    private void relay(
+            PacketStream client, PacketStream desktop, ClientSettings settings, LogonAnswer.Screen screen, Socket agent)
+            throws IOException, InterruptedException {
+        Optional<HelperChannel> helper = settings.channel(HelperChannel.NAME).stream()
                 .mapToObj(HelperChannel::new)
                 .findFirst();
-        Relay relay = new Relay(logon.settings(), client, desktop);
+        Relay relay = new Relay(settings, client, desktop);
         scope.start(relay::passOutput);
         relay.passInput(helper, new Relay.Listener() {
             private long reportedAt = System.nanoTime();
@@ -110,7 +130,7 @@ final class ClientConnection {
             @Override
             public void channelsOpened() throws IOException {
                 if (helper.isPresent()) {
-                    Socket other = scope.own(UnixSocket.connect(screen.folder().resolve("helper")));
+                    Socket other = connect(screen, "helper");
                     scope.start(() -> helper.get().passTo(other.getOutputStream()));
                     scope.start(() -> helper.get().passFrom(other.getInputStream(), client));
                 }

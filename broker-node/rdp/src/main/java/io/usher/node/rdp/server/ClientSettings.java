@@ -38,6 +38,8 @@ final class ClientSettings {
     private static final int CHANNEL_NAME_BYTES = 8;
 
     // In the core data, behind their header.
+    private static final int WIDTH = 4;
+    private static final int HEIGHT = 6;
     private static final int KEYBOARD_LAYOUT = 12;
     private static final int CAPABILITIES = 140;
     private static final int CONNECTION_TYPE = 206;
@@ -109,6 +111,14 @@ final class ClientSettings {
             in.skipBytes(Integer.BYTES);
         }
         return names;
+    }
+
+    int width() {
+        return core.getUnsignedShortLE(WIDTH);
+    }
+
+    int height() {
+        return core.getUnsignedShortLE(HEIGHT);
     }
 
     /** Returns the layout's identifier in Windows, such as 0x407. */

@@ -32,7 +32,8 @@ final class DesktopLogon {
         return new PacketStream(tls.getInputStream(), tls.getOutputStream());
     }
 
-    static void repeat(ClientLogon logon, PacketStream desktop) throws IOException {
+    /** Returns the desktop's Demand Active. What precedes it is not for a client that may already be active. */
+    static byte[] repeat(ClientLogon logon, PacketStream desktop) throws IOException {
         int user = logon.settings().user();
         desktop.send(logon.settings().forDesktop());
         var _ = desktop.read();
@@ -46,5 +47,11 @@ final class DesktopLogon {
             var _ = desktop.read();
         }
         desktop.send(Mcs.ofClient(user, Mcs.IO_CHANNEL, logon.info().anonymous()));
+        while (true) {
+            byte[] packet = desktop.read();
+            if (!NetworkDetection.take(packet, logon.settings(), desktop) && Share.isDemandActive(packet)) {
+                return packet;
+            }
+        }
     }
 }

@@ -16,6 +16,7 @@ final class Mcs {
     static final int DATA_OF_CLIENT = 25;
     static final int DATA_OF_SERVER = 26;
 
+    static final int SERVER = 1002;
     static final int IO_CHANNEL = 1003;
 
     private static final int ATTACH_USER_CONFIRM = 11;
@@ -23,7 +24,6 @@ final class Mcs {
     /** Users are written as their distance from this. */
     private static final int FIRST_USER = 1001;
 
-    private static final int SERVER = 1002;
     private static final int X224_DATA = 0x02f080;
     /** TPKT and X.224. */
     private static final int HEADER = 7;

@@ -2,9 +2,10 @@ package io.usher.node.rdp.server;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.IOException;
 import java.util.Optional;
 
-/** Answers a server that measures the network (2.2.14), in place of a client that cannot. */
+/** Answers a server that measures the network (2.2.14), in place of a client. */
 final class NetworkDetection {
     private static final int SEC_AUTODETECT_RSP = 0x2000;
     /** The security header, and the length and type of the request's own. */
@@ -23,8 +24,19 @@ final class NetworkDetection {
 
     private NetworkDetection() {}
 
-    /** Returns the payload of the answer to a payload of the message channel, if the server waits for one. */
-    static Optional<ByteBuf> answer(ByteBuf request) {
+    /** Returns whether a desktop's packet belongs to the message channel, and answers it if the desktop waits. */
+    static boolean take(byte[] packet, ClientSettings settings, PacketStream desktop) throws IOException {
+        if (!Mcs.is(Mcs.DATA_OF_SERVER, packet) || Mcs.channel(packet) != settings.messageChannel()) {
+            return false;
+        }
+        Optional<ByteBuf> answer = answer(Mcs.payload(packet));
+        if (answer.isPresent()) {
+            desktop.send(Mcs.ofClient(settings.user(), settings.messageChannel(), answer.get()));
+        }
+        return true;
+    }
+
+    private static Optional<ByteBuf> answer(ByteBuf request) {
         int sequence = request.skipBytes(HEADERS).readUnsignedShortLE();
         return switch (request.readUnsignedShortLE()) {
             case PING, PING_WHILE_CONNECTING -> Optional.of(response(sequence, PONG, 0));

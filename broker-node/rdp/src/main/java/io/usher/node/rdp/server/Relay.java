@@ -1,16 +1,10 @@
 package io.usher.node.rdp.server;
 
-import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Passes packets between a client and gnome-remote-desktop, except those that the latter has no use for. */
 final class Relay {
-    /** Where a share's data has its type (2.2.8.1.1.1.2). */
-    private static final int DATA_TYPE = 14;
-
-    private static final int INPUT = 0x1c;
-
     private final ClientSettings settings;
     private final PacketStream client;
     private final PacketStream desktop;
@@ -38,7 +32,7 @@ final class Relay {
         while (true) {
             byte[] packet = client.read();
             boolean isData = Mcs.is(Mcs.DATA_OF_CLIENT, packet);
-            if (packet[0] != PacketStream.TPKT || (isData && isSlowInput(packet))) {
+            if (packet[0] != PacketStream.TPKT || Share.isInput(packet)) {
                 listener.input();
             } else if (isData && !areChannelsOpen && isVirtual(Mcs.channel(packet))) {
                 areChannelsOpen = true;
@@ -56,13 +50,6 @@ final class Relay {
         }
     }
 
-    private static boolean isSlowInput(byte[] data) {
-        ByteBuf payload = Mcs.payload(data);
-        return Mcs.channel(data) == Mcs.IO_CHANNEL
-                && payload.readableBytes() > DATA_TYPE
-                && payload.getByte(DATA_TYPE) == INPUT;
-    }
-
     private boolean isVirtual(int channel) {
         return channel > Mcs.IO_CHANNEL && channel < settings.messageChannel();
     }
@@ -71,15 +58,8 @@ final class Relay {
     void passOutput() throws IOException {
         while (true) {
             byte[] packet = desktop.read();
-            if (settings.detectsNetwork()
-                    || !Mcs.is(Mcs.DATA_OF_SERVER, packet)
-                    || Mcs.channel(packet) != settings.messageChannel()) {
+            if (settings.detectsNetwork() || !NetworkDetection.take(packet, settings, desktop)) {
                 client.add(packet);
-            } else {
-                Optional<ByteBuf> answer = NetworkDetection.answer(Mcs.payload(packet));
-                if (answer.isPresent()) {
-                    desktop.send(Mcs.ofClient(settings.user(), settings.messageChannel(), answer.get()));
-                }
             }
             if (!desktop.hasMore()) {
                 client.flush();

@@ -4,6 +4,7 @@ import static io.usher.node.rdp.server.ClientPackets.clientInfo;
 import static io.usher.node.rdp.server.ClientPackets.connectInitial;
 import static io.usher.node.rdp.server.ClientPackets.join;
 import static io.usher.node.rdp.server.ClientPackets.logon;
+import static io.usher.node.rdp.server.ClientPackets.ping;
 import static io.usher.node.rdp.server.ClientPackets.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,12 +29,14 @@ class ClientLogonTest {
     }
 
     @Test
-    void theDesktopGetsTheClientInfoWithoutItsTexts() throws IOException {
+    void theDesktopGetsTheClientInfoWithoutItsTextsAndAnAnswerToItsPing() throws IOException {
         var toDesktop = new ByteArrayOutputStream();
+        PacketStream desktop = stream(desktopWithUser(ClientPackets.USER), toDesktop);
 
-        DesktopLogon.repeat(read(logon("alice", "secret")), stream(desktopWithUser(ClientPackets.USER), toDesktop));
+        byte[] forClient = DesktopLogon.repeat(read(logon("alice", "secret")), desktop);
 
-        assertThat(toDesktop.toByteArray()).endsWith(clientInfo("", "", "", "", ""));
+        assertThat(toDesktop.toByteArray()).endsWith(join(clientInfo("", "", "", "", ""), ClientPackets.pong()));
+        assertThat(forClient).isEqualTo(ClientPackets.DEMAND_ACTIVE);
     }
 
     @Test
@@ -68,6 +71,7 @@ class ClientLogonTest {
 
     private static byte[] desktopWithUser(int user) {
         byte[] any = Mcs.joined(user, Mcs.IO_CHANNEL);
-        return join(any, Mcs.userAttached(user), any, any, any, any, any);
+        byte[] licence = Mcs.ofServer(Mcs.IO_CHANNEL, Mcs.hex("80000000"));
+        return join(any, Mcs.userAttached(user), any, any, any, any, any, ping(), licence, ClientPackets.DEMAND_ACTIVE);
     }
 }

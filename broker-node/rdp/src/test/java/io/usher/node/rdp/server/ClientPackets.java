@@ -21,6 +21,12 @@ final class ClientPackets {
     /** A key on the fast path. */
     static final byte[] KEY = {0x04, 0x04, 0x00, 0x1e};
 
+    static final byte[] CONFIRM_ACTIVE = Mcs.ofClient(USER, Mcs.IO_CHANNEL, Mcs.hex("06001300ef03"));
+    static final byte[] FONT_LIST = Mcs.ofClient(USER, Mcs.IO_CHANNEL, Mcs.hex("12001700ef03ea0301000001040027000000"));
+
+    /** Of a desktop. */
+    static final byte[] DEMAND_ACTIVE = Mcs.ofServer(Mcs.IO_CHANNEL, Mcs.hex("06001100ef03"));
+
     private ClientPackets() {}
 
     static byte[] logon(String user, String password) {
@@ -33,7 +39,12 @@ final class ClientPackets {
     }
 
     static byte[] connectInitial() {
-        ByteBuf core = Unpooled.buffer().writeZero(212).setIntLE(12, 0x407).setShortLE(140, 0x100);
+        ByteBuf core = Unpooled.buffer()
+                .writeZero(212)
+                .setShortLE(4, 800)
+                .setShortLE(6, 600)
+                .setIntLE(12, 0x407)
+                .setShortLE(140, 0x100);
         ByteBuf blocks = Mcs.hex("01c0d800").writeBytes(core).writeBytes(Mcs.hex("03c0200002000000"));
         for (String name : List.of("drdynvc", "usher")) {
             blocks.writeBytes(Arrays.copyOf(name.getBytes(US_ASCII), 12));
@@ -75,6 +86,10 @@ final class ClientPackets {
     /** What a desktop sends to measure the network. */
     static byte[] ping() {
         return Mcs.ofServer(MESSAGES, Mcs.hex("00100000" + "0600" + "2a00" + "0100"));
+    }
+
+    static byte[] pong() {
+        return Mcs.ofClient(USER, MESSAGES, Mcs.hex("00200000" + "0601" + "2a00" + "0000"));
     }
 
     static byte[] join(byte[]... packets) {

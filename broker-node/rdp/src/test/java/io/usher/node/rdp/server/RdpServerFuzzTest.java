@@ -1,5 +1,8 @@
 package io.usher.node.rdp.server;
 
+import static io.usher.node.rdp.server.ClientPackets.CONFIRM_ACTIVE;
+import static io.usher.node.rdp.server.ClientPackets.DEMAND_ACTIVE;
+import static io.usher.node.rdp.server.ClientPackets.FONT_LIST;
 import static io.usher.node.rdp.server.ClientPackets.HELPER;
 import static io.usher.node.rdp.server.ClientPackets.KEY;
 import static io.usher.node.rdp.server.ClientPackets.chunk;
@@ -23,9 +26,9 @@ class RdpServerFuzzTest extends FuzzTarget implements Relay.Listener {
 
     @Override
     protected List<byte[]> seeds() {
-        return List.of(
-                join(logon("alice", "secret"), KEY, chunk(HELPER, Mcs.hex("2a")), monitorLayout(2), monitorLayout(1)),
-                join(logon("", ""), ping(), KEY));
+        byte[] activation = join(CONFIRM_ACTIVE, FONT_LIST, KEY, CONFIRM_ACTIVE);
+        byte[] work = join(KEY, chunk(HELPER, Mcs.hex("2a")), monitorLayout(2), monitorLayout(1));
+        return List.of(join(logon("alice", "secret"), activation, work), join(logon("", ""), activation, ping(), KEY));
     }
 
     @Override
@@ -42,7 +45,12 @@ class RdpServerFuzzTest extends FuzzTarget implements Relay.Listener {
         assertThat(stream(passed, OutputStream.nullOutputStream()).read()).isEqualTo(passed);
         Relay relay = new Relay(settings, client, desktop);
         Optional<HelperChannel> helper = Optional.of(new HelperChannel(HELPER));
-        boolean isInputGood = endsWell(() -> relay.passInput(helper, this));
+        WaitingClient waiting = new WaitingClient(client, settings);
+        boolean isInputGood = endsWell(() -> {
+            waiting.showEmptyScreen();
+            desktop.send(waiting.activate(DEMAND_ACTIVE));
+            relay.passInput(helper, this);
+        });
         return endsWell(relay::passOutput) && isInputGood;
     }
 

@@ -59,9 +59,7 @@ class RelayTest implements Relay.Listener {
         assertThatThrownBy(relay::passOutput).isInstanceOf(EOFException.class);
 
         assertThat(toClient.toByteArray()).isEqualTo(KEY);
-        assertThat(toDesktop.toByteArray())
-                .isEqualTo(Mcs.ofClient(
-                        ClientPackets.USER, ClientPackets.MESSAGES, Mcs.hex("00200000" + "0601" + "2a00" + "0000")));
+        assertThat(toDesktop.toByteArray()).isEqualTo(ClientPackets.pong());
     }
 
     private Relay relay(byte[] ofClient, byte[] ofDesktop) throws IOException {
