@@ -22,7 +22,7 @@ final class InventoryEntries {
     private List<ConnectRequest.InventoryEntry> entries = List.of();
 
     /**
-     * @param users of the sessions to which somebody was admitted who has not been seen at a desktop yet
+     * @param users by session, the users who are logging on and are not at a desktop yet
      * @param taken the sessions in which a client has replaced another
      */
     List<ConnectRequest.InventoryEntry> of(
