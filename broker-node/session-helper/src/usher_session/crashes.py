@@ -33,7 +33,7 @@ class XServer:
                 connection.connect(str(self._socket))
                 peer = connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, _CREDENTIALS.size)
             pid = _CREDENTIALS.unpack(peer)[0]
-            files = [os.path.realpath(link) for link in Path(f"/proc/{pid}/fd").iterdir()]
+            files = _open_files(pid)
         except OSError as error:
             logging.info("a crash of the X server will not be noticed: %s", error)
             return
@@ -51,6 +51,14 @@ class XServer:
             return bool(Path(f"/proc/{self._pid}/cmdline").read_bytes())
         except (FileNotFoundError, ProcessLookupError):
             return False
+
+
+def _open_files(pid: int) -> list[str]:
+    files = []
+    for link in Path(f"/proc/{pid}/fd").iterdir():
+        with contextlib.suppress(FileNotFoundError):  # A client has left meanwhile.
+            files.append(os.readlink(link))
+    return files
 
 
 def _tail(path: str) -> bytes:
