@@ -3,6 +3,7 @@ package io.usher.core.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.usher.core.Seeds;
 import io.usher.core.event.SessionChange;
 import io.usher.core.history.History.Violation;
 import io.usher.core.model.broker.FeatureLevel;
@@ -15,7 +16,6 @@ import io.usher.core.transcript.Step;
 import io.usher.core.transcript.StepText;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -45,7 +45,7 @@ class RandomHistoryTest {
 
     @Test
     void everythingHoldsInHistoriesThatNobodyHasSeen() {
-        long first = Long.getLong("usher.seed", new Random().nextLong());
+        long first = Seeds.first();
         int count = System.getProperty("usher.seed") == null ? HISTORIES : 1;
         System.out.println("Random histories from seed " + first + "; to run again: -Dusher.seed=" + first);
         LongStream.range(0, count).forEach(offset -> run(NEW_SITE, first + offset));
@@ -56,7 +56,7 @@ class RandomHistoryTest {
     void everythingHoldsDuringAnUpgrade() {
         Stage founded = Stage.empty();
         founded.tell("FoundSite id=main featureLevel=" + FeatureLevel.FLOOR);
-        long first = Long.getLong("usher.seed", new Random().nextLong());
+        long first = Seeds.first();
         System.out.println("Histories of upgrades from seed " + first + "; to run again: -Dusher.seed=" + first);
         LongStream.range(0, HISTORIES / 2).forEach(offset -> run(founded.image(), first + offset));
     }

@@ -101,6 +101,9 @@ final class CloneCall {
     private boolean step(Driver driver) {
         if (!isPermitted) {
             isPermitted = obtainPermit();
+            if (isPermitted && action == PowerAction.DELETE) {
+                hypervisor.permitDeletion(identity);
+            }
             return !isPermitted;
         }
         if (driver == Driver.FAILS || (needsPermit() && !deadline.isAfter(farm.now()))) {

@@ -3,6 +3,7 @@ package io.usher.core.power;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.usher.core.Seeds;
 import io.usher.core.command.ResumePool;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.power.CloneStage;
@@ -16,7 +17,6 @@ import io.usher.core.power.CloneCall.Bug;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -125,7 +125,7 @@ class CloneHistoryTest {
 
     @Test
     void onlyEmptyClonesAreDeletedNoneLeaksAndPoolsConverge() {
-        long first = Long.getLong("usher.seed", new Random().nextLong());
+        long first = Seeds.first();
         System.out.println("Clone histories from seed " + first + "; to run again: -Dusher.seed=" + first);
         int deletions = 0;
         int arrivals = 0;

@@ -57,6 +57,7 @@ final class Hypervisor {
         final Guest guest;
         boolean hasJoined;
         boolean isUnseen;
+        boolean isPastSaving;
 
         Clone(Host host, CloneIdentity identity, String token) {
             this.identity = identity;
@@ -120,7 +121,9 @@ final class Hypervisor {
             return;
         }
         if (action == PowerAction.DELETE) {
-            assertThat(isSomebodys(clone)).as("%s is %s", id, HAS_OWNER).isFalse();
+            assertThat(isSomebodys(clone) && !clone.isPastSaving)
+                    .as("%s is %s", id, HAS_OWNER)
+                    .isFalse();
             clones.remove(id);
             deletions++;
             arrivals += clone.guest.arrivals();
@@ -191,6 +194,17 @@ final class Hypervisor {
     void reset(Host host) {
         if (farm.apply(new ControlHostPower(host.id(), PowerAction.RESET)) instanceof Answer) {
             host.machine().ifPresent(machine -> releasedForDeletion.add(machine.id()));
+        }
+    }
+
+    /**
+     * The primary may now call the driver. If an administrator has given up a desktop that a lost history had bound,
+     * its agent names the owner too late.
+     */
+    void permitDeletion(CloneIdentity identity) {
+        Clone clone = clones.get(identity.machine().id());
+        if (clone != null && releasedForDeletion.contains(identity.machine().id())) {
+            clone.isPastSaving |= !isSomebodys(clone);
         }
     }
 

@@ -3,6 +3,7 @@ package io.usher.core.power;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.usher.core.Seeds;
 import io.usher.core.command.ControlHostPower;
 import io.usher.core.command.MarkHostOff;
 import io.usher.core.model.health.HealthCause;
@@ -105,7 +106,7 @@ class PowerHistoryTest {
     }
 
     private static LongStream seeds() {
-        long first = Long.getLong("usher.seed", new Random().nextLong());
+        long first = Seeds.first();
         System.out.println("Power histories from seed " + first + "; to run again: -Dusher.seed=" + first);
         return LongStream.range(0, HISTORIES).map(offset -> first + offset);
     }

@@ -15,6 +15,7 @@ import io.usher.node.pki.CertificateRequest;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.SiteAuthority;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.testing.Seeds;
 import io.usher.proto.v1.CallerIdentity;
 import io.usher.proto.v1.EnrollRequest;
 import io.usher.proto.v1.EnrollmentServiceGrpc;
@@ -150,7 +151,7 @@ class StrictEnrollmentTest {
 
     @Test
     void aCertificateRequestIsParsedOnlyAfterTheTokenWasChecked() throws Exception {
-        long seed = new Random().nextLong();
+        long seed = Seeds.first();
         byte[] noise = new byte[512];
         new Random(seed).nextBytes(noise);
         JoinTokenText token = token("gateway");

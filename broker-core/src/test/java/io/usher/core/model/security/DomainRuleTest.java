@@ -2,6 +2,7 @@ package io.usher.core.model.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.Seeds;
 import io.usher.core.model.LogPosition;
 import java.util.List;
 import java.util.Random;
@@ -27,7 +28,7 @@ class DomainRuleTest {
             List.of("it", "@", "\\", "+", "\\, ", " @ ", "home", "cn=", "corp", "corp.example", "partner.example");
     private static final int ROUNDS = 5_000;
 
-    private final long seed = Long.getLong("usher.seed", new Random().nextLong());
+    private final long seed = Seeds.first();
     private final Random random = new Random(seed);
 
     /** An account or a group as its directory has it. */

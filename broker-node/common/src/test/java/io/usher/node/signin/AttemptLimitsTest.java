@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Ticker;
 import com.google.common.net.InetAddresses;
+import io.usher.node.testing.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ class AttemptLimitsTest {
 
     @Test
     void randomDomainsGiveNoFreshCounter() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.first();
         Random random = new Random(seed);
         failFiveTimes("vera", HOME);
         for (int i = 0; i < 1_000; i++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.usher.node.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -57,7 +58,7 @@ class ClientHelloTest {
 
     @Test
     void neitherThrowsNorConsumesForDamagedBytes() throws Exception {
-        long seed = Long.getLong("usher.seed", new Random().nextLong());
+        long seed = Seeds.first();
         System.out.println("ClientHelloTest: -Dusher.seed=" + seed);
         Random random = new Random(seed);
         byte[] hello = hello("desk.example", "acme-tls/1");

@@ -5,6 +5,7 @@ import static io.usher.node.accessrecord.SampleLog.gaps;
 import static io.usher.node.accessrecord.SampleLog.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.node.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ class AccessRecordTest {
 
     @Test
     void survivesAnyMixOfCrashesRestartsAndSnapshots() {
-        long seed = Long.getLong("usher.seed", new Random().nextLong());
+        long seed = Seeds.first();
         Random random = new Random(seed);
         refuse(200, Duration.ofMinutes(50));
         AccessRecord complete = complete();

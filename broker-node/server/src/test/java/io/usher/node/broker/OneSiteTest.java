@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.usher.node.broker.FoundedSite.Start;
 import io.usher.node.broker.config.PeerBroker;
+import io.usher.node.testing.Seeds;
 import io.usher.proto.v1.BrokerStatus.Role;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,7 +94,7 @@ class OneSiteTest {
 
     @Test
     void whateverAdministratorsWriteOnlyOneGroupAcknowledges() throws Exception {
-        long first = Long.getLong("usher.seed", new Random().nextLong());
+        long first = Seeds.first();
         int count = System.getProperty("usher.seed") == null ? SITES : 1;
         System.out.println("Sites from seed " + first + "; to run one again: -Dusher.seed=" + first);
         for (int i = 0; i < count; i++) {

@@ -12,6 +12,7 @@ import io.usher.core.model.factor.FactorKind;
 import io.usher.core.model.factor.NewFactor;
 import io.usher.core.model.factor.UserFactors;
 import io.usher.core.model.security.UserName;
+import io.usher.node.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -68,7 +69,7 @@ class PasskeysTest {
 
     @Test
     void damagedAnswersNeitherSignInNorThrow() throws GeneralSecurityException {
-        long seed = Long.getLong("usher.seed", System.nanoTime());
+        long seed = Seeds.first();
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         Passkeys enrolled = Passkeys.at(ORIGIN, enrolled()).orElseThrow();

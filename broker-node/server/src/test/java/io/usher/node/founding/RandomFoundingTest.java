@@ -2,6 +2,7 @@ package io.usher.node.founding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.node.testing.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,7 +48,7 @@ class RandomFoundingTest {
 
     @Test
     void twoGroupsThatKnowOfEachOtherNeverBothHaveAMajority() throws IOException {
-        long first = Long.getLong("usher.seed", new Random().nextLong());
+        long first = Seeds.first();
         int count = System.getProperty("usher.seed") == null ? FOUNDINGS : 1;
         System.out.println("Random foundings from seed " + first + "; to run one again: -Dusher.seed=" + first);
         int founded = 0;

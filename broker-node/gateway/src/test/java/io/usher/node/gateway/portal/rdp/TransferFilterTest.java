@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal.rdp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.node.testing.Seeds;
 import io.usher.proto.v1.Transfer;
 import io.vertx.core.buffer.Buffer;
 import java.util.Random;
@@ -146,7 +147,7 @@ class TransferFilterTest {
 
     @Test
     void endsADamagedStreamWithAProtocolErrorOrNotAtAll() {
-        long seed = Long.getLong("usher.seed", new Random().nextLong());
+        long seed = Seeds.first();
         System.out.println("TransferFilterTest seed " + seed);
         Random random = new Random(seed);
         int refused = 0;
