@@ -4,6 +4,6 @@ export async function lookUpAUser(page) {
   const overview = page.url();
   await page.getByRole("searchbox", { name: "User, host" }).fill("zoe");
   await page.keyboard.press("Enter");
-  await page.getByText("To see sign-ins and decisions you need the role reporter.").waitFor();
+  await page.getByText("No session. Your role cannot see this user's requests.").waitFor();
   await page.goto(overview);
 }

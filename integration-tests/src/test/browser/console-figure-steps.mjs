@@ -55,7 +55,7 @@ export async function grantsAndChangesHaveNames(page, site) {
     { securitySettings: { name: "securitySettings", signInLifetime: "28800s" }, updateMask: "signInLifetime" });
   await visit(page, "Audit log");
   await row(page, "Granted the role portal to all portals").waitFor();
-  await page.getByText("Sign-in notice: Hello").waitFor();
+  await page.getByText("Sign-in notice: none → Hello").waitFor();
   await page.getByText("Sign-in lifetime: 12h → 8h").waitFor();
   assert.doesNotMatch(await page.getByRole("table").innerText(), /\b\d+-\d+\b/, "positions in the log are not shown");
 }

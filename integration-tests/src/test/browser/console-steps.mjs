@@ -1,6 +1,7 @@
 // Steps that the stories of the console share.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { assertNoRawText } from "./raw-text.mjs";
 
 export const dialog = (page) => page.getByRole("dialog");
 export const row = (page, name) => page.getByRole("row").filter({ has: page.getByRole("rowheader", { name }) });
@@ -55,6 +56,7 @@ export async function fitsEverywhere(page, name) {
     await page.screenshot({ path: `target/pictures/console-${name}-${width}.png` });
   }
   await assertAccessible(page, name);
+  await assertNoRawText(page, name);
 }
 
 // Checks the first rows of each table, since a hundred take seconds.

@@ -200,7 +200,7 @@ async function theReportsTellWhoUsedTheSite(page) {
   await page.getByText("access denied").waitFor({ state: "hidden" });
   const [saved] = await Promise.all([page.waitForEvent("download"), button(page, "Download CSV").click()]);
   assert.match(await readFile(await saved.path(), "utf8"),
-    /^\uFEFFtime,event,.+\r\n\S+,launch-refused,'=1\+1,203.0.113.9,,,nothing,,,resource-not-found,1,\S+\r\n$/);
+    /^\uFEFFtime,event,.+\r\n.{19},launch-refused,'=1\+1,203.0.113.9,,,nothing,,,resource-not-found,1,\S+\r\n$/);
 }
 
 async function maintenanceIsPlannedAndWatched(page) {
@@ -216,7 +216,7 @@ async function maintenanceIsPlannedAndWatched(page) {
   await page.getByLabel("ID", { exact: true }).fill("lost");
   await page.getByLabel("Notify about").selectOption("Lost hosts");
   await confirm(page, "Save");
-  await row(page, "lost").getByText("Lost hosts: above 90 for 5 min").waitFor();
+  await row(page, "lost").getByText("Lost hosts: above 0 for 5 min").waitFor();
 }
 
 // The site is younger than an hour, so the page gets another past.

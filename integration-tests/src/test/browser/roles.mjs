@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { lookUpAUser } from "./auditor-steps.mjs";
 import { newPage } from "./browser.mjs";
+import { everyPageRenders } from "./every-page.mjs";
 import { withHeadlessShell } from "./headless-shell.mjs";
 import { revokeACredential } from "./credential-steps.mjs";
 import { helpUsersToSignIn } from "./operator-steps.mjs";
@@ -45,6 +46,7 @@ await withHeadlessShell(async (browser) => {
   await call(alice, "RoleService/GrantRole", { identity: "cn:olga", role: "ROLE_AUDITOR" });
   assert.deepEqual(await offered(olga, "auditor"), ["Audit log"]);
   await lookUpAUser(olga);
+  await everyPageRenders(olga);
   await alice.goto(`${address}#view=roles`);
   await alice.reload();
   await alice.getByRole("button", { name: "Grant a role" }).click();
@@ -63,6 +65,7 @@ await withHeadlessShell(async (browser) => {
   assert.deepEqual(await olga.getByLabel("Report").getByRole("option").allTextContents(),
     ["Totals by day", "Totals by resource", "Totals by host"]);
   await helpUsersToSignIn(olga, (method, request) => call(alice, method, request));
+  await everyPageRenders(olga);
   await revokeACredential(alice, (method, request) => call(alice, method, request));
   assert.deepEqual([...alice.faults, ...olga.faults], []);
 });

@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { ADMINISTRATION } from "./administration-stories.mjs";
 import { backupsAreScheduledAndTakenOnRequest } from "./backup-stories.mjs";
 import { newPage } from "./browser.mjs";
+import { anUntouchedFormChangesNothing, everyPageFitsWithLargeText, everyPageRenders } from "./every-page.mjs";
+import { FORMS } from "./form-stories.mjs";
 import { GUIDANCE } from "./guidance-stories.mjs";
 import { withHeadlessShell } from "./headless-shell.mjs";
 import { act, confirm, dialog, fitsEverywhere, row, visit } from "./console-steps.mjs";
@@ -34,8 +36,12 @@ async function aPoolIsEditedWithoutOverwritingAColleague(page) {
   await button(page, "Edit pool tuned").click();
   await site.call("PoolService/UpdatePool", { pool: { name, maxSessionsPerHost: 9 } });
   await page.getByLabel("Seats per host").fill("5");
-  await dialog(page).getByText("was changed since it was read").waitFor();
-  await confirm(page, "Cancel");
+  await dialog(page).getByText("Someone else has changed “Seats per host” meanwhile").waitFor();
+  await page.getByLabel("Seats per host").fill("");
+  await page.getByLabel("Disconnected timeout").fill("1h30m");
+  await confirm(page, "Save");
+  const { pool: both } = await site.call("PoolService/GetPool", { name });
+  assert.deepEqual([both.disconnectedTimeout, both.maxSessionsPerHost], ["5400s", 9]);
 }
 
 async function aScheduleIsEditedToTakeAHostAtATime(page) {
@@ -45,7 +51,7 @@ async function aScheduleIsEditedToTakeAHostAtATime(page) {
   const steps = page.getByLabel("Steps", { exact: true });
   assert.equal(await steps.inputValue(), "-15m=drain\n1h=enable");
   await steps.fill("soon=reboot");
-  await dialog(page).getByText("“soon=reboot” is not a step").waitFor();
+  await dialog(page).getByText("“soon” is not a time for “Steps”").waitFor();
   await steps.fill("0s=drain-until-restart\n20m=reboot\n0s=message:We restart at 03:50.");
   await page.getByLabel("Time of day").fill("03:30");
   await page.getByLabel("Hosts at a time").fill("101");
@@ -244,7 +250,8 @@ await withHeadlessShell(async (browser) => {
     aHostThatIsOffIsNoProblem, theHelpDeskSeesWhyAMachineDidNotStart, aStoppedGatewayIsRemoved,
     theBrandingIsPreviewedAndSaved, onlyAWholeBackupIsSaved, anUnreachableHostIsNamedWithCauseAndRemedy,
     aNewCertificateIsTrusted, aLockoutNeedsAConfirmation, ...GUIDANCE, ...ADMINISTRATION, ...UPLOADS,
-    backupsAreScheduledAndTakenOnRequest
+    backupsAreScheduledAndTakenOnRequest, ...FORMS,
+    anUntouchedFormChangesNothing, everyPageRenders, everyPageFitsWithLargeText
   ]) {
     await story(page, site).catch(async (failure) => {
       console.log(await page.locator("body").innerText());

@@ -15,7 +15,7 @@ import { defaults } from "./fields.js";
 import { removeGateway } from "./gateways.js";
 import { addMachine, revoke } from "./join.js";
 import { moreForms } from "./more-forms.js";
-import { dropRule, setRule } from "./notify.js";
+import { dropRule, setRule } from "./notification-form.js";
 import { dropSchedule, plan } from "./plan.js";
 import { editPool } from "./pool-form.js";
 import { trustHost } from "./host-trust.js";
@@ -71,7 +71,7 @@ writeFileSync(file.name, png);
 const FORMS = [
   [addMachine("host", pools), { pool: "lab", uses: "3" }],
   [newPool(), { id: "kiosk" }],
-  [undo({ position: next(2), command: "CreatePool", changes: [] })],
+  [undo({ position: next(2), command: "CreatePool", changes: [], details: [] })],
   [revoke({ name: `joinTokens/${next(1)}` })],
   [addMachine("host"), { pool: "first" }],
   [addMachine("gateway")],
@@ -117,7 +117,7 @@ const FORMS = [
   [editSchedule({ ...daily, recurrence: "", startTime: Date.parse("2026-07-01T20:30Z") }, pools), { repeat: "6#1" }],
   [dropSchedule({ name: "schedules/night" })],
   [setRule(site), { id: "full" }],
-  [setRule(site, rule), { measure: "MEASURE_LOST_HOSTS", above: "0", minutes: "0", pool: "pools/lab" }],
+  [setRule(site, rule), { measure: "MEASURE_LOST_HOSTS", above: "0", holdTime: "1m30s", pool: "pools/lab" }],
   [setRule(site, rule), { measure: "MEASURE_DOWN_GATEWAYS", above: "0", pool: "pools/lab" }],
   [setRule(site, rule), { measure: "MEASURE_EXPIRING_GATEWAYS", above: "0" }],
   [dropRule(rule)],

@@ -1,19 +1,8 @@
-// The console's texts for audit values, conditions and mistyped names. commands.js runs this.
+// The console's texts for conditions and mistyped names. commands.js runs this.
 import assert from "node:assert/strict";
 import { meet } from "./caller.js";
 import { conditionTroubles } from "./conditions.js";
-import { valueName } from "./names.js";
 import { closeTo } from "./spelling.js";
-
-const RULES = "[{id=a effect=ALLOW criteria=[{kind=GROUP negated=false objects=[x, y]}, "
-  + "{kind=CLIENT_OS negated=true objects=[win*]}]}, {id=b effect=DENY criteria=[]}]";
-const rules = (value) => valueName("settings.filter.rules", value);
-assert.equal(rules(RULES), "a: allow; group=x|y; not client-os=win*, b: deny");
-assert.equal(rules(`${RULES.slice(0, 90)}...`), "a: allow; group=x|y …");
-assert.equal(rules("[]"), "none");
-assert.equal(valueName("settings.labels", "[{key=gpu value=yes}, {key=os value=bsd}]"), "gpu=yes, os=bsd");
-assert.equal(valueName("settings.blockedTransfers", "[FILES_TO_HOST]"), "files-to-host");
-assert.equal(valueName("description", "[{key=a value=b}]"), "[{key=a value=b}]");
 
 meet({ roles: ["ROLE_ADMIN"] });
 const shown = (type, message) => {

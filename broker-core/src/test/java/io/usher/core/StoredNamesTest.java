@@ -50,7 +50,7 @@ class StoredNamesTest {
         Renamed renamed = new Renamed("a", 1);
 
         assertThat(digest(renamed)).isEqualTo(digest(original));
-        assertThat(RecordText.text(renamed)).isEqualTo(RecordText.text(original));
+        assertThat(RecordText.PLAIN.text(renamed)).isEqualTo(RecordText.PLAIN.text(original));
     }
 
     private static String line(Class<?> type) {

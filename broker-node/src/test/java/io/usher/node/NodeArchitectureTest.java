@@ -188,7 +188,7 @@ class NodeArchitectureTest {
     @ArchTest
     static final ArchRule primaryEntersByTheSameDoor = noClasses()
             .that()
-            .resideInAPackage(PRIMARY)
+            .resideInAnyPackage(PRIMARY, "io.usher.node.power.reconcile..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(API, HTTP, FEED, "io.usher.core.decide..", "io.usher.core.event..")

@@ -2,6 +2,7 @@ package io.usher.core.command;
 
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.Range;
+import io.usher.core.model.Spans;
 import io.usher.core.model.UtcOffset;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.resource.FilterFacts;
@@ -213,7 +214,8 @@ public record AssignSession(
     public static Duration requireWait(Duration wait) {
         boolean fits = wait.compareTo(MIN_WAIT) >= 0 && wait.compareTo(MAX_WAIT) <= 0;
         if (!fits || !wait.truncatedTo(ChronoUnit.MILLIS).equals(wait)) {
-            throw new IllegalArgumentException("the wait must be 1 s to 3600 s in whole milliseconds, found " + wait);
+            throw new IllegalArgumentException(
+                    "the wait must be 1s to 1h in whole milliseconds, found " + Spans.text(wait));
         }
         return wait;
     }

@@ -1,6 +1,7 @@
 package io.usher.core.command;
 
 import io.usher.core.model.Identifier;
+import io.usher.core.model.Spans;
 import io.usher.core.model.health.HealthProblem;
 import io.usher.core.model.health.LogonOutcome;
 import io.usher.core.model.session.Fence;
@@ -30,7 +31,8 @@ public record ReportLogon(
     /** Returns the duration in whole milliseconds, or throws {@link IllegalArgumentException}. */
     public static Duration requireDuration(Duration duration) {
         if (duration.isNegative() || duration.compareTo(MAX_DURATION) > 0) {
-            throw new IllegalArgumentException("the duration of a logon must be 0 to 10 minutes, found " + duration);
+            throw new IllegalArgumentException(
+                    "the duration of a logon must be 0 to 10 minutes, found " + Spans.text(duration));
         }
         return duration.truncatedTo(ChronoUnit.MILLIS);
     }

@@ -143,7 +143,7 @@ final class HostDecider {
         if (host.get().isUp()) {
             return Ruling.refuse(RefusalReason.HOST_IS_UP, "host", command.id());
         }
-        return CloneRules.refuseRemoval(host.get())
+        return CloneRules.refuseRemoval(view, host.get())
                 .or(() -> power().refuseToRelease(host.get()))
                 .orElseGet(() -> enrolled.removing(host.get(), removal(command.id())));
     }

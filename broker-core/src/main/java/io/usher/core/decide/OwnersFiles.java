@@ -11,7 +11,6 @@ import io.usher.core.model.host.HostBinding;
 import io.usher.core.model.host.HostFiles;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.Pool;
-import io.usher.core.model.power.PowerState;
 import io.usher.core.model.session.Session;
 import io.usher.core.model.session.SessionState;
 import io.usher.core.state.BrokerView;
@@ -64,7 +63,7 @@ final class OwnersFiles {
 
     /** Earlier levels do not know whether an owner has been there, and do not ask agents after a restore. */
     private static void noteAtUpgrade(BrokerView view, Host host, List<Event> events) {
-        if (host.powerState() == PowerState.ABSENT) {
+        if (host.isAbsent()) {
             return;
         }
         note(view, host, HostFiles::of, events);

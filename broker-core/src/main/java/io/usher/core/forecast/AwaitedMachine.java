@@ -3,7 +3,6 @@ package io.usher.core.forecast;
 import io.usher.core.decide.assignment.Demand;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.LogonControl;
-import io.usher.core.model.power.PowerState;
 import io.usher.core.model.power.Rollout;
 import io.usher.core.model.session.QueueEntry;
 import io.usher.core.state.BrokerView;
@@ -32,7 +31,7 @@ public final class AwaitedMachine {
                             .filter(host -> isForAnyUser(view, host));
             return hosts.filter(host -> host.power().isPresent() && !host.isReady() && demand.fits(host))
                     .filter(host -> host.settings().logonControl() == LogonControl.ENABLED)
-                    .filter(host -> host.powerState() != PowerState.ABSENT || createsMachines(view, host))
+                    .filter(host -> !host.isAbsent() || createsMachines(view, host))
                     .min(Comparator.comparingInt(AwaitedMachine::distance));
         });
     }

@@ -1,6 +1,7 @@
 package io.usher.core.forecast;
 
 import io.usher.core.model.Range;
+import io.usher.core.model.Spans;
 import io.usher.core.model.pool.PoolSettings;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,7 @@ public record WeekQuestion(PoolSettings settings, List<Integer> seats, OfficeWee
         }
         if (Duration.ofMinutes(bootMinutes).compareTo(settings.powerPolicy().startTimeout()) > 0) {
             throw new IllegalArgumentException("the boot time must be within the pool's start timeout of "
-                    + settings.powerPolicy().startTimeout().toSeconds() + " s, found " + bootMinutes + " min");
+                    + Spans.text(settings.powerPolicy().startTimeout()) + ", found " + bootMinutes + " min");
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.usher.core.model;
 
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
@@ -22,19 +21,10 @@ public final class Range {
     public static void require(String what, Duration value, Duration min, Duration max) {
         if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
             throw new IllegalArgumentException(
-                    what + " must be " + seconds(min) + " to " + seconds(max) + ", found " + seconds(value));
+                    what + " must be " + Spans.text(min) + " to " + Spans.text(max) + ", found " + Spans.text(value));
         }
         if (!value.truncatedTo(ChronoUnit.MILLIS).equals(value)) {
-            throw new IllegalArgumentException(what + " must be whole milliseconds, found " + value);
+            throw new IllegalArgumentException(what + " must be whole milliseconds");
         }
-    }
-
-    /** With as many decimals as necessary: none or three. */
-    private static String seconds(Duration value) {
-        return BigDecimal.valueOf(value.getSeconds())
-                        .add(BigDecimal.valueOf(value.getNano(), 9))
-                        .stripTrailingZeros()
-                        .toPlainString()
-                + " s";
     }
 }

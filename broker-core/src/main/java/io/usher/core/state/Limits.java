@@ -50,6 +50,8 @@ public final class Limits {
     public static final long AUDIT_CHARACTERS = 10_000L * 1_024;
     /** Fields recorded of one change: every setting of a pool, and the first hosts of many. */
     public static final int AUDIT_CHANGES = 64;
+    /** The same for the fields of other objects than hosts and sessions: more than all keys of the configuration. */
+    public static final int AUDIT_SETTINGS = 512;
     /** Pools: more than a single site should manage. */
     public static final int POOLS = 1_000;
     /** Resources: the number that a large organisation publishes. */

@@ -42,7 +42,7 @@ class CommandBoundsTest {
         // In the log it would be 1.101 s, and that is less than a tenth above the lease.
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new SiteSettings(Duration.ofMillis(1_001), Duration.ofNanos(1_101_100_000)))
-                .withMessage("lost-after must be whole milliseconds, found PT1.1011S");
+                .withMessage("lost-after must be whole milliseconds");
         assertThat(new SiteSettings(Duration.ofMillis(1_001), Duration.ofMillis(1_102)).lostAfter())
                 .isEqualTo(Duration.ofMillis(1_102));
     }

@@ -48,7 +48,7 @@ class WeekForecastTest {
     @Test
     void refusesABootThatWouldTimeOut() {
         assertThatThrownBy(() -> new WeekQuestion(PoolSettings.DEFAULTS, List.of(1), new OfficeWeek(1, 0), 6))
-                .hasMessageContaining("start timeout of 300 s, found 6 min");
+                .hasMessageContaining("start timeout of 5m, found 6 min");
     }
 
     private static PowerPolicy policy(int spareSeats, boolean reset) {

@@ -1,6 +1,7 @@
 package io.usher.core.power;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.usher.core.Seeds;
@@ -23,6 +24,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -144,6 +146,20 @@ class CloneHistoryTest {
         System.out.println(deletions + " deletions and " + arrivals + " arrivals");
         assertThat(deletions).as("deletions").isGreaterThan(3 * HISTORIES);
         assertThat(arrivals).as("arrivals").isGreaterThan(HISTORIES);
+    }
+
+    /** About one history in 1,500 has either. */
+    @ParameterizedTest
+    @CsvSource({"2385, a restored order to delete a host that is up", "2554, a login after an administrator's stop"})
+    void aRareHistoryLosesNobodysWork(long seed, String event) {
+        CloneWorld world = new CloneWorld(seed, Bug.NONE, farm -> {});
+
+        assertThatCode(() -> {
+                    world.run(STEPS);
+                    world.recover();
+                })
+                .as(event)
+                .doesNotThrowAnyException();
     }
 
     @ParameterizedTest

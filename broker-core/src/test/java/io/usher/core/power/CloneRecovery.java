@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.EndSession;
 import io.usher.core.decide.clone.CloneRules;
+import io.usher.core.decide.clone.Protection;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.pool.DedicationMode;
 import io.usher.core.model.pool.PoolId;
@@ -77,7 +78,9 @@ final class CloneRecovery {
         for (Host host : List.copyOf(farm.view().hosts())) {
             farm.tell("DeleteBinding host=" + host.id());
             if (host.isFromTemplate()
-                    && (CloneRules.isKept(farm.view(), host) || hypervisor.isRecreated(host) || isMute(host))) {
+                    && (!Protection.fromDeletion(farm.view(), host).yieldsToPool()
+                            || hypervisor.isRecreated(host)
+                            || isMute(host))) {
                 List.copyOf(farm.view().sessionsOn(host.id()))
                         .forEach(session -> farm.apply(new EndSession(session.id())));
                 hypervisor.reset(farm.host(host.id().value()));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.pool.BalancingMethod;
+import io.usher.core.model.power.PowerCause;
 import io.usher.core.model.session.Session;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,7 @@ class PowerPlacementTest {
 
         assertThat(farm.settle().states()).containsExactly(ON, OFF, OFF);
         assertThat(farm.after(ofMinutes(1)).settle().states()).containsExactly(ON, ON, OFF);
+        assertThat(farm.host("p2").power().orElseThrow().cause()).isEqualTo(PowerCause.HIGH_LOAD);
         assertThat(farm.logOn(1, "p")).containsOnly("p2");
     }
 

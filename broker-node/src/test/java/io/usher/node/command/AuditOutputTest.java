@@ -35,6 +35,15 @@ class AuditOutputTest {
                 .build();
     }
 
+    private static AuditEntry.Detail detail(String object, String label, String before, String after) {
+        return AuditEntry.Detail.newBuilder()
+                .setObject(object)
+                .setLabel(label)
+                .setBefore(before)
+                .setAfter(after)
+                .build();
+    }
+
     private static ListAuditEntriesResponse.Builder entries() {
         return ListAuditEntriesResponse.newBuilder()
                 .setHeader(ResponseHeader.newBuilder().setRevision(20))
@@ -42,14 +51,18 @@ class AuditOutputTest {
                         .setIdentity("cn:alice")
                         .setAddress("10.1.2.3")
                         .addChanges(change("pools/office", "description", "", "new"))
-                        .addChanges(change("pools/office", "method", "A", "B")))
+                        .addChanges(change("pools/office", "method", "A", "B"))
+                        .addDetails(detail("pools/office", "Description", "none", "new"))
+                        .addDetails(detail("pools/office", "Method", "a", "b")))
                 .addEntries(entry("9-1", "ControlPoolLogons")
                         .setIdentity("cn:bob")
                         .addChanges(change("hosts/h1", "logons", "ENABLED", "DRAIN"))
                         .addChanges(change("hosts/h2", "logons", "ENABLED", "DRAIN"))
                         .addChanges(change("hosts/h3", "logons", "ENABLED", "DRAIN"))
                         .addChanges(change("hosts/h4", "logons", "ENABLED", "DRAIN")))
-                .addEntries(entry("12-0", "RecordLead").addChanges(change("brokers/b1", "lead", "3", "4")))
+                .addEntries(entry("12-0", "RecordLead")
+                        .addChanges(change("brokers/b1", "lead", "3", "4"))
+                        .addDetails(detail("brokers/b1", "Term", "3", "4")))
                 .setForgottenCount(7)
                 .setForgottenRevision(6);
     }
@@ -60,9 +73,9 @@ class AuditOutputTest {
 
         assertThat(Run.against(broker, "audit", "list").out()).isEqualTo("""
                         TIME                  REVISION  WHO          FROM      COMMAND            CHANGES
-                        2023-11-14T22:13:20Z  8         cn:alice     10.1.2.3  UpdatePool         pools/office description '' -> new, method A -> B
+                        2023-11-14T22:13:20Z  8         cn:alice     10.1.2.3  UpdatePool         pools/office Description: none -> new, Method: a -> b
                         2023-11-14T22:13:20Z  9         cn:bob       -         ControlPoolLogons  hosts/h1; hosts/h2; hosts/h3 and 1 more
-                        2023-11-14T22:13:20Z  12        the brokers  -         RecordLead         brokers/b1 lead 3 -> 4
+                        2023-11-14T22:13:20Z  12        the brokers  -         RecordLead         brokers/b1 Term: 3 -> 4
                         7 older changes, up to revision 6, are no longer kept
                         """);
     }

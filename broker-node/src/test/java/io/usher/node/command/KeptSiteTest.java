@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -244,6 +245,8 @@ class KeptSiteTest {
         if (kept == KeptFiles.RELEASE_E6B79FCB) {
             // The operator dora signs in with a host account, and keeps her role.
             explained.put("security get/securitySettings/hostAccountRoles", "true");
+            // These clones have no machine, and the release made up an address for them.
+            Stream.of(1, 2, 7).forEach(host -> explained.put("host list/hosts/" + host + "/endpoint", ""));
         }
         return explained;
     }

@@ -67,7 +67,7 @@ class SettingDeclarationsTest {
                                     // 0 stands for the default or the inherited value.
                                     softly.assertThat(refusal(site, object, key, beyond.equals(0) ? -1 : beyond))
                                             .as("%s beyond %s", key, limit)
-                                            .isPresent();
+                                            .hasValueSatisfying(text -> assertIsAbout(key, text));
                                 }
                             });
                 }
@@ -113,6 +113,12 @@ class SettingDeclarationsTest {
                         .allSatisfy(key -> assertThat(key.valueIn(object)).isEqualTo(SettingReader.defaultValue(key)));
             }
         }
+    }
+
+    /** It names no other setting, and no span in seconds. */
+    private static void assertIsAbout(SettingKey key, String refusal) {
+        assertThat(refusal).contains("." + key.field().getName()).doesNotContainPattern("\\d s\\b|\\d{3}s|in seconds");
+        assertThat(refusal.contains("linger")).isEqualTo(key.name().contains("linger"));
     }
 
     /** Returns a limit, or the value one step away from it. */

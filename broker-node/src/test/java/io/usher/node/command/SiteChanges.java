@@ -4,18 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import com.google.rpc.BadRequest;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.StatusProto;
 import io.usher.node.cli.schema.Changes;
 import io.usher.proto.v1.ChangeSettingsRequest;
 import io.usher.proto.v1.ChangeSettingsRequest.Change;
 import io.usher.proto.v1.SettingsServiceGrpc;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Changes the settings of a sample broker over the API, without the command line. */
 final class SiteChanges implements AutoCloseable {
@@ -54,8 +58,15 @@ final class SiteChanges implements AutoCloseable {
             return Optional.empty();
         } catch (StatusRuntimeException e) {
             assertThat(e.getStatus().getCode()).as("%s for %s", e, change).isIn(REFUSALS);
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(e.getMessage() + violations(e));
         }
+    }
+
+    private static String violations(StatusRuntimeException refusal) {
+        return Objects.requireNonNull(StatusProto.fromThrowable(refusal)).getDetailsList().stream()
+                .filter(detail -> detail.is(BadRequest.class))
+                .map(detail -> "\n" + detail.getValue().toStringUtf8())
+                .collect(Collectors.joining());
     }
 
     @Override

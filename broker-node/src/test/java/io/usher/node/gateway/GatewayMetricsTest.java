@@ -26,8 +26,10 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GatewayMetricsTest {
 
     private static final String PORT = "{listen=\"127.0.0.1:0\",resource=\"desk\"";
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @TempDir
     private Path directory;
@@ -66,6 +69,19 @@ class GatewayMetricsTest {
                     .contains("usher_gateway_clients_refused_total{listen=\"127.0.0.1:0\",reason=\"no_user_name\","
                             + "resource=\"desk\"} 1.0")
                     .contains("usher_gateway_connections" + PORT + "} 0.0"));
+        }
+    }
+
+    @Test
+    void isReadyOnlyWhileABrokerServes() throws Exception {
+        Address monitoring = new Address("127.0.0.1", LoneBroker.freePorts().get(0));
+        ServerConfig site = LoneBroker.config(directory, LoneBroker.freePorts(), true);
+        try (GatewayProcess _ = GatewayProcess.start(config(site.api().listen(), monitoring))) {
+            try (LoneBroker _ = LoneBroker.startServing(site)) {
+                await().atMost(PATIENCE).until(() -> get(monitoring, "/readyz").statusCode() == 200);
+            }
+            await().atMost(PATIENCE).until(() -> get(monitoring, "/readyz").statusCode() == 503);
+            assertThat(get(monitoring, "/livez").statusCode()).isEqualTo(200);
         }
     }
 
@@ -105,8 +121,12 @@ class GatewayMetricsTest {
     }
 
     private static String metrics(Address monitoring) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + monitoring + "/metrics"))
+        return get(monitoring, "/metrics").body();
+    }
+
+    private static HttpResponse<String> get(Address monitoring, String path) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + monitoring + path))
                 .build();
-        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
+        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
     }
 }

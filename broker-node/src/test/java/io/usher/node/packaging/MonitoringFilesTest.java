@@ -11,6 +11,7 @@ import io.usher.node.api.server.CallMetrics;
 import io.usher.node.backup.BackupState;
 import io.usher.node.condition.ConditionType;
 import io.usher.node.condition.ListedCondition;
+import io.usher.node.condition.Problem;
 import io.usher.node.http.BackupMetrics;
 import io.usher.node.http.BrokerMetricsTest;
 import io.usher.node.http.ConditionMetrics;
@@ -124,7 +125,8 @@ class MonitoringFilesTest {
                 "usher_gateway_clients_refused_total");
         Stream<String> backups = new BackupMetrics(() -> BackupState.NONE)
                 .collect().stream().map(metric -> metric.getMetadata().getPrometheusName());
-        ListedCondition any = new ListedCondition(ConditionType.CLOCK.of(""), List.of("site"), "", Instant.EPOCH);
+        ListedCondition any =
+                new ListedCondition(ConditionType.CLOCK.of(new Problem("", "")), List.of("site"), "", Instant.EPOCH);
         Stream<String> conditions = new ConditionMetrics(() -> List.of(any))
                 .collect().stream().map(metric -> metric.getMetadata().getPrometheusName());
         return Stream.of(figures, counted, gateways, backups, conditions)

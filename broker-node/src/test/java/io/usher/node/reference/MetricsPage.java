@@ -18,6 +18,7 @@ import io.usher.node.api.server.CallMetrics;
 import io.usher.node.backup.BackupState;
 import io.usher.node.condition.ConditionType;
 import io.usher.node.condition.ListedCondition;
+import io.usher.node.condition.Problem;
 import io.usher.node.gateway.GatewayMetrics;
 import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.acme.CertificateMetrics;
@@ -99,7 +100,8 @@ final class MetricsPage {
         List<List<String>> rows = new ArrayList<>(scraped(BrokerMetricsTest.metricsOfPrimary()));
         rows.addAll(scraped(new BackupMetrics(() -> BackupState.NONE).collect()));
         rows.addAll(scraped(new ConnectionMetrics(() -> new Figures(0, 0, 0)).collect()));
-        ListedCondition any = new ListedCondition(ConditionType.CLOCK.of(""), List.of("site"), "", Instant.EPOCH);
+        ListedCondition any =
+                new ListedCondition(ConditionType.CLOCK.of(new Problem("", "")), List.of("site"), "", Instant.EPOCH);
         rows.addAll(scraped(new ConditionMetrics(() -> List.of(any)).collect()));
         rows.addAll(declared(new CallMetrics()));
         rows.addAll(declared(new CommandMetrics()));

@@ -3,6 +3,7 @@ package io.usher.node.reference;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.node.rdp.GatewayReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -17,12 +19,6 @@ import org.junit.jupiter.api.Test;
 class ReferenceTest {
     private static final Pattern METRIC_IN_SOURCE = Pattern.compile("\"(usher_[a-z0-9_]*?[a-z0-9])(?:_total)?\"");
     private static final Pattern METRIC_IN_PAGE = Pattern.compile("(?m)^\\| `(usher_[a-z0-9_]+?)(?:_total)?`");
-
-    /** The first string passed to one of the methods and constructors that refuse a client or end its connection. */
-    private static final Pattern REASON_IN_SOURCE =
-            Pattern.compile("\\b(?:away|Away|turnAway|failOver|close|end|broke|refused|disconnected"
-                    + "|HostEnding|PortalException|RelayException)\\("
-                    + "(?:[^\"()]|\\(\\))*\"([a-z_]+)\"");
 
     private static final Pattern REASON_IN_PAGE = Pattern.compile("(?m)^\\| `([a-z_]+)`");
 
@@ -65,11 +61,13 @@ class ReferenceTest {
 
     @Test
     void listsEveryReasonOfGatewayAndPortal() throws Exception {
-        Set<String> reasons = inSources(REASON_IN_SOURCE, "gateway", "rdp");
+        Set<String> reasons = Stream.of(GatewayReason.values())
+                .map(GatewayReason::code)
+                .collect(Collectors.toCollection(TreeSet::new));
         Stream.of(Class.forName("io.usher.node.rdp.FirstPacketParsing$Fault").getEnumConstants())
                 .forEach(fault -> reasons.add(fault.toString().toLowerCase(Locale.ROOT)));
         // The answer to another gateway's probe, which is neither logged nor counted.
-        reasons.remove("probe");
+        reasons.remove(GatewayReason.PROBE.code());
 
         assertThat(matches(REASON_IN_PAGE, Files.readString(ErrorsPage.GATEWAY_REASONS)))
                 .as("reasons in %s", ErrorsPage.GATEWAY_REASONS)

@@ -29,6 +29,7 @@ public final class ClusterBuilder {
             List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx384m", "-XX:+UseTransparentHugePages"));
 
     private final Map<String, String> settings = new TreeMap<>();
+    private final Map<String, String> settingsOfFirst = new TreeMap<>();
 
     ClusterBuilder() {}
 
@@ -115,6 +116,12 @@ public final class ClusterBuilder {
         return this;
     }
 
+    /** Sets one key in the configuration of b1 alone. */
+    public ClusterBuilder withOnFirst(String key, String value) {
+        settingsOfFirst.put(key, value);
+        return this;
+    }
+
     /** Sets one key, unless it is set already. */
     public ClusterBuilder withDefault(String key, String value) {
         settings.putIfAbsent(key, value);
@@ -174,6 +181,9 @@ public final class ClusterBuilder {
         List<String> options = new ArrayList<>(jvmOptions);
         network.ifPresent(links -> options.add(links.jvmOption(address, folder)));
         Map<String, String> own = new TreeMap<>(settings);
+        if (address.equals(peers.getFirst())) {
+            own.putAll(settingsOfFirst);
+        }
         tls.ifPresent(site -> {
             own.put(
                     "tls.directory",

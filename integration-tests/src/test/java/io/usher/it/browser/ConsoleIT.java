@@ -4,8 +4,10 @@ import static io.usher.it.cluster.TestCluster.aCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.it.AgentProcess;
+import io.usher.it.cluster.CommandResult;
 import io.usher.it.cluster.Installation;
 import io.usher.it.cluster.OsProcess;
+import io.usher.it.cluster.ServerProcess;
 import io.usher.it.cluster.TestCluster;
 import io.usher.it.cluster.Waiting;
 import io.usher.it.fixture.Stories;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,6 +69,53 @@ class ConsoleIT {
 
         assertThat(digest).matches("\\p{XDigit}{64}\n");
         assertThat(verify(backup)).contains(digest.strip());
+        pageAndCommandReportTheSame(cluster);
+    }
+
+    private void pageAndCommandReportTheSame(TestCluster cluster) throws IOException {
+        BrowserScript.run(site.folder(), "report-files.mjs", "http://" + listen + "/", "" + site.folder());
+        for (String report : List.of("days", "users", "groups", "resources", "hosts", "failures", "usage", "events")) {
+            boolean isTotals = !List.of("failures", "usage", "events").contains(report);
+            String command = "report " + (isTotals ? "totals --by " + report.replaceFirst("s$", "") : report);
+            assertThat(usher(cluster, command + " --excel --time-zone Asia/Tokyo"))
+                    .as(command)
+                    .isEqualToNormalizingNewlines(Files.readString(site.folder().resolve(report + ".csv")));
+            if (isTotals) {
+                assertThat(usher(cluster, command)
+                                .lines()
+                                .findFirst()
+                                .orElseThrow()
+                                .split(" +", -1))
+                        .containsExactlyElementsOf(
+                                Files.readAllLines(site.folder().resolve(report + ".heads")).stream()
+                                        .map(head ->
+                                                head.toUpperCase(Locale.ROOT).replace(' ', '-'))
+                                        .toList());
+            }
+        }
+    }
+
+    private static String usher(TestCluster cluster, String command) {
+        CommandResult result = cluster.run(cluster.broker("b1"), command.split(" ", -1));
+        assertThat(result.status()).as(result.output()).isZero();
+        return result.output();
+    }
+
+    @Test
+    void withoutAMajorityEveryPageSaysSo() throws Exception {
+        TestCluster cluster = site.start(aCluster().withBrokers(3).withOnFirst("http.listen", listen));
+        usher(cluster, "pool create office");
+        cluster.awaitEqualDigests();
+
+        List.of("b2", "b3").forEach(id -> cluster.broker(id).kill());
+        BrowserScript.run(site.folder(), "no-primary.mjs", "http://" + listen + "/", "alone");
+
+        ServerProcess last = cluster.broker("b1");
+        last.kill();
+        Files.writeString(last.log(), "");
+        last.start();
+        Waiting.until("b1 serves", TIMEOUT, () -> says(last.log(), "serving calls over HTTP"));
+        BrowserScript.run(site.folder(), "no-primary.mjs", "http://" + listen + "/", "restarted");
     }
 
     /** A driver whose machine stops, but does not start. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.usher.it.fixture.Stories;
 import io.usher.node.rdp.AcceptedClients;
 import io.usher.node.rdp.Direction;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.node.rdp.ListenerSettings;
 import io.usher.node.rdp.RdpListener;
 import io.usher.node.rdp.Router;
@@ -42,7 +43,7 @@ class RefusedClientStories {
 
     @Test
     void staysWithTlsWhenItIsRefused() throws IOException {
-        Direction away = new Direction.Away("permission_denied", "");
+        Direction away = new Direction.Away(GatewayReason.PERMISSION_DENIED, "");
 
         assertStaysWithTls("permission_denied", (routing, client) -> CompletableFuture.completedFuture(away));
     }

@@ -11,6 +11,9 @@ public final class SocketErrors {
     private static final Pattern SYSTEM_CALL =
             Pattern.compile("^\\w+\\(\\.\\.\\) failed( with error\\(-?\\d+\\))?: | \\(\\w+ failed\\)");
 
+    /** As Java writes a socket address: the name, if there is one, and a slash come first. */
+    private static final Pattern ADDRESS = Pattern.compile(": [\\w.-]*/(\\S+:\\d+)$");
+
     private SocketErrors() {}
 
     /** Returns the operating system's text, such as "Connection refused", and the address if the error names it. */
@@ -20,6 +23,6 @@ public final class SocketErrors {
             // Netty's native transport gives this one no text, and then appends the address to that.
             message = message.replaceFirst("^null", "No route to host");
         }
-        return SYSTEM_CALL.matcher(message).replaceAll("");
+        return ADDRESS.matcher(SYSTEM_CALL.matcher(message).replaceAll("")).replaceFirst(" at $1");
     }
 }

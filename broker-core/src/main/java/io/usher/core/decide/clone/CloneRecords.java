@@ -6,18 +6,9 @@ import io.usher.core.model.LogPosition;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
-import io.usher.core.model.host.HostIncarnation;
-import io.usher.core.model.host.HostSettings;
-import io.usher.core.model.host.HostState;
-import io.usher.core.model.host.HostStatus;
-import io.usher.core.model.host.Load;
-import io.usher.core.model.host.Registration;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
-import io.usher.core.model.power.HostPower;
-import io.usher.core.model.power.PowerCause;
 import io.usher.core.model.power.PowerPolicy;
-import io.usher.core.model.power.PowerState;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.Limits;
@@ -37,9 +28,6 @@ import java.util.stream.IntStream;
 public final class CloneRecords {
     /** Active Directory allows 15 characters, of which the number takes five. */
     private static final int MAX_PREFIX = 10;
-
-    private static final String NO_AGENT = "none";
-    private static final String RDP_PORT = ":3389";
 
     private final BrokerView view;
     private final LogPosition position;
@@ -62,7 +50,7 @@ public final class CloneRecords {
             return add(pool, missing);
         }
         return hosts.stream()
-                .filter(host -> host.powerState() == PowerState.ABSENT)
+                .filter(Host::isAbsent)
                 .map(Host::id)
                 .filter(id -> view.bindings().find(id).isEmpty())
                 .sorted(Comparator.reverseOrder())
@@ -77,7 +65,7 @@ public final class CloneRecords {
         for (int number = 1; events.size() < room && number <= PowerPolicy.MAX_MACHINES; number++) {
             HostId id = name(pool.id(), number);
             if (isFree(id) && added.add(id)) {
-                events.add(new Event.HostChanged(absent(id, pool.id()), HostChange.CREATED));
+                events.add(new Event.HostChanged(Host.absent(id, pool.id(), position, now), HostChange.CREATED));
             }
         }
         return events;
@@ -88,7 +76,7 @@ public final class CloneRecords {
         boolean isOfPool = IntStream.rangeClosed(1, PowerPolicy.MAX_MACHINES)
                 .anyMatch(number -> name(pool, number).equals(id));
         return isOfPool && isFree(id) && view.hosts().size() < Limits.HOSTS
-                ? Optional.of(absent(id, pool))
+                ? Optional.of(Host.absent(id, pool, position, now))
                 : Optional.empty();
     }
 
@@ -107,16 +95,5 @@ public final class CloneRecords {
                         .enrollments()
                         .of(JoinPurpose.HOST, id.value())
                         .isEmpty();
-    }
-
-    private Host absent(HostId id, PoolId pool) {
-        return new Host(
-                        id,
-                        pool,
-                        HostSettings.DEFAULTS,
-                        new Registration(new HostIncarnation(position), NO_AGENT, id + RDP_PORT),
-                        new HostStatus(HostState.LOST, now, Load.NONE, 0),
-                        position)
-                .with(HostPower.ABSENT.in(PowerState.ABSENT, PowerCause.TEMPLATE, now, position));
     }
 }

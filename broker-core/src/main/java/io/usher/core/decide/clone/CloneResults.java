@@ -52,7 +52,7 @@ public record CloneResults(Pool pool, List<Host> hosts) {
                                 : host);
                 continue;
             }
-            Judged judged = judge(latest, host, now);
+            Judged judged = judge(latest, host, now, view.featureLevel());
             latest = latest.with(judged.rollout());
             boolean keepsItsKind = view.featureLevel().covers(FeatureLevel.KEPT_MACHINES);
             hosts.add(keepsItsKind ? judged.host() : withOwnership(view, pool, judged.host()));
@@ -70,7 +70,7 @@ public record CloneResults(Pool pool, List<Host> hosts) {
 
     private record Judged(Rollout rollout, Host host) {}
 
-    private static Judged judge(Pool pool, Host host, LogTime now) {
+    private static Judged judge(Pool pool, Host host, LogTime now, FeatureLevel level) {
         Rollout rollout = pool.rollout();
         HostClone clone = host.cloned().orElseThrow();
         if (clone.stage() == CloneStage.PROVEN && !rollout.isTrial(clone.version())) {
@@ -81,7 +81,7 @@ public record CloneResults(Pool pool, List<Host> hosts) {
         if (host.isReady() && host.isHealthy() && host.status().epoch() > 0 && !earliest.isAfter(now)) {
             return new Judged(rollout.succeeded(clone.version()), host.with(clone.in(CloneStage.PROVEN)));
         }
-        return failure(pool, host, earliest, now)
+        return failure(pool, host, earliest, now, level)
                 .filter(failure -> clone.stage() == CloneStage.NEW)
                 .map(failure -> new Judged(
                         rollout.failed(clone.version(), failure.action(), failure.reason(), now),
@@ -89,7 +89,8 @@ public record CloneResults(Pool pool, List<Host> hosts) {
                 .orElse(new Judged(rollout, host));
     }
 
-    private static Optional<PowerFailure> failure(Pool pool, Host host, LogTime earliest, LogTime now) {
+    private static Optional<PowerFailure> failure(
+            Pool pool, Host host, LogTime earliest, LogTime now, FeatureLevel level) {
         HostPower power = host.power().orElseThrow();
         Optional<HealthProblem> ofHomes = host.health().problems().stream()
                 .filter(problem -> problem.cause().isAboutHomes())
@@ -105,7 +106,7 @@ public record CloneResults(Pool pool, List<Host> hosts) {
         Duration timeout = pool.settings().powerPolicy().startTimeout();
         if (power.state() == PowerState.ON && !earliest.plus(timeout).isAfter(now)) {
             String detail = ofHomes.map(problem -> ": " + problem.detail()).orElse("");
-            return failedStart("the host did not become healthy within " + timeout.toSeconds() + " s" + detail, now);
+            return failedStart("the host did not become healthy" + PowerFailure.within(timeout, level) + detail, now);
         }
         boolean hasFailed = power.hasFailed(PowerAction.CREATE) || power.hasFailed(PowerAction.START);
         return power.failure().filter(latest -> hasFailed && power.state() == PowerState.FAILED);
@@ -121,7 +122,7 @@ public record CloneResults(Pool pool, List<Host> hosts) {
         HostClone clone = host.cloned().orElseThrow();
         boolean isUnused = host.power().orElseThrow().use() != MachineUse.USED;
         boolean isPersonal =
-                isUnused ? pool.settings().dedication().isOn() : clone.personal() || CloneRules.isBound(view, host);
+                isUnused ? pool.settings().dedication().isOn() : clone.personal() || Protection.hasBinding(view, host);
         return isPersonal == clone.personal() ? host : host.with(clone.withPersonal(isPersonal));
     }
 }

@@ -18,30 +18,9 @@ import java.util.Optional;
 public final class CloneRules {
     private CloneRules() {}
 
-    /** A machine that never joined has nothing that its owner could lose. */
-    public static boolean hasOwner(BrokerView view, Host host) {
-        return host.cloned().filter(HostClone::hasJoined).isPresent()
-                && isBound(view, host)
-                && !isWrongKind(view, host);
-    }
-
     /** See {@link Host#isWrongKind}. */
     public static boolean isWrongKind(BrokerView view, Host host) {
         return host.isWrongKind(view.pool(host.pool()).orElseThrow().settings(), view.featureLevel());
-    }
-
-    static boolean isBound(BrokerView view, Host host) {
-        return view.bindings().isInForce(view.pool(host.pool()).orElseThrow(), host.id());
-    }
-
-    /** Whether it is a clone that only an administrator may delete, or nobody. */
-    public static boolean isKept(BrokerView view, Host host) {
-        return host.hasOwnersFiles() || hasOwner(view, host) || HomeFolders.keepsFiles(view, host);
-    }
-
-    /** Whether only an administrator may reset a machine, although its pool resets hosts after log-off. */
-    public static boolean isKeptFromReset(BrokerView view, Host host) {
-        return HomeFolders.keepsFiles(view, host) || (host.files().kept() && !isBound(view, host));
     }
 
     /**
@@ -83,22 +62,52 @@ public final class CloneRules {
                         || host.status().load().reported().compareTo(power.order()) < 0);
     }
 
-    /** Whether a machine that is to be deleted or reset may have got somebody's files since the order. */
-    public static boolean isClaimed(BrokerView view, Host host) {
-        boolean isOrderedByHand = host.power().orElseThrow().isOrderedByHand();
-        if (host.powerState() == PowerState.RESETTING) {
-            return !isOrderedByHand && isKeptFromReset(view, host);
+    /** Whether an order to delete or reset a machine is void, since it may have got somebody's files meanwhile. */
+    public static boolean isErasureVoid(BrokerView view, Host host) {
+        HostPower power = host.power().orElseThrow();
+        if (power.state() == PowerState.RESETTING) {
+            return !power.isOrderedByHand() && !Protection.fromReset(view, host).yieldsToPool();
         }
-        return host.powerState() == PowerState.DELETING
-                && (isOrderedByHand ? hasOwner(view, host) : isKept(view, host) || needsAsking(view, host));
+        if (power.state() != PowerState.DELETING) {
+            return false;
+        }
+        Protection protection = Protection.fromDeletion(view, host);
+        return power.isOrderedByHand()
+                ? !protection.yieldsToAdministrator()
+                : !protection.yieldsToPool() || needsAsking(view, host) || isFromLostHistory(view, host);
+    }
+
+    /** The report that a restored site has of such a host says nothing about the time since the backup. */
+    private static boolean isFromLostHistory(BrokerView view, Host host) {
+        HostPower power = host.power().orElseThrow();
+        return view.featureLevel().covers(FeatureLevel.KEPT_MACHINES)
+                && host.isUp()
+                && power.cause() == PowerCause.EXTERNAL
+                && !power.stopRequested();
     }
 
     public static boolean isRestored(BrokerView view, Host host) {
         return view.pool(host.pool()).orElseThrow().rollout().restored();
     }
 
-    /** A host that is removed no longer counts for the maximum, so its machine must be gone, or past deleting. */
-    public static Optional<Ruling> refuseRemoval(Host host) {
+    /**
+     * A host that is removed no longer counts for the maximum, so its machine must be gone, or past deleting. One
+     * without a machine would be added again at once.
+     */
+    public static Optional<Ruling> refuseRemoval(BrokerView view, Host host) {
+        if (host.isAbsent()
+                && view.featureLevel().covers(FeatureLevel.KEPT_MACHINES)
+                && view.pool(host.pool())
+                        .orElseThrow()
+                        .settings()
+                        .powerPolicy()
+                        .template()
+                        .isPresent()) {
+            return Optional.of(refuse(
+                    host,
+                    "the pool would add it again, so lower --max-machines, or run 'usher pool update " + host.pool()
+                            + " --no-template'"));
+        }
         return host.power()
                 .filter(power -> power.cloned().isPresent() && !power.hasFailed(PowerAction.DELETE))
                 .map(power -> refuse(host, "it has a machine; run 'usher host reset', or lower --max-machines"));

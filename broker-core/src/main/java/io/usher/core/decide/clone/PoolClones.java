@@ -119,7 +119,9 @@ public final class PoolClones {
 
     /** Whether it is a clone that the pool may delete once it is empty. */
     public boolean isDisposable(Host host) {
-        return host.cloned().isPresent() && !rollout.restored() && !CloneRules.isKept(view, host);
+        return host.cloned().isPresent()
+                && !rollout.restored()
+                && Protection.fromDeletion(view, host).yieldsToPool();
     }
 
     /** Whether it is a clone of a version that is yet to take over from another one. */
@@ -133,7 +135,7 @@ public final class PoolClones {
     public boolean isOutdated(Host host) {
         return host.cloned().isPresent()
                 && rollout.isOutdated(cloneOf(host).version())
-                && !CloneRules.isKept(view, host);
+                && Protection.fromDeletion(view, host).yieldsToPool();
     }
 
     /** Whether the pool counts on the host in the long run. True for one that is no clone. */

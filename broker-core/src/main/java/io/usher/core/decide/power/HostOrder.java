@@ -50,7 +50,7 @@ final class HostOrder {
         return Comparator.comparingLong(HostOrder::failedAtMillis)
                 .thenComparing(HostOrder::isSuspect)
                 .thenComparing(Host::isLost)
-                .thenComparing(host -> host.powerState() == PowerState.ABSENT)
+                .thenComparing(Host::isAbsent)
                 .thenComparing(host -> drivers.isFailing(host, now))
                 .thenComparingInt(host -> rank(host, labelSets))
                 .thenComparingInt(this::rank);

@@ -150,7 +150,7 @@ final class PoolPlan {
     void wake(HostId id, Demand demand) {
         Host host = host(id);
         awaited.add(id);
-        boolean isStartable = isAbsent(host) ? clones.mayCreate() : PowerChanges.isStartable(host);
+        boolean isStartable = host.isAbsent() ? clones.mayCreate() : PowerChanges.isStartable(host);
         if (PoolRules.isEnabled(host) && demand.fits(host) && isStartable && !hasFailedFor(host, demand)) {
             start(id, PowerCause.DEMAND);
         }
@@ -197,7 +197,7 @@ final class PoolPlan {
     private void createTrial() {
         if (clones.needsTrial()) {
             hosts.values().stream()
-                    .filter(host -> isAbsent(host) && PoolRules.isEnabled(host))
+                    .filter(host -> host.isAbsent() && PoolRules.isEnabled(host))
                     .min(Comparator.comparing(host -> rules.seats(host) == 0))
                     .ifPresent(host -> begin(clones.createTrial(host)));
         }
@@ -205,7 +205,7 @@ final class PoolPlan {
 
     /** Creates a clone of the current version, if the pool may. */
     boolean create(PowerCause cause) {
-        return start(host -> isAbsent(host) && rules.seats(host) > 0, cause);
+        return start(host -> host.isAbsent() && rules.seats(host) > 0, cause);
     }
 
     /** Deletes a clone, if it is empty and nobody waits for it. */
@@ -216,10 +216,6 @@ final class PoolPlan {
         free.remove(host.id());
         begin(rules.removed(host, cause));
         return true;
-    }
-
-    private static boolean isAbsent(Host host) {
-        return host.powerState() == PowerState.ABSENT;
     }
 
     /** Whether users land on saturated or unhealthy hosts as a last resort, so that no queue asks for a start. */
@@ -264,12 +260,20 @@ final class PoolPlan {
             if (next.isEmpty()) {
                 break;
             }
-            start(next.get(), PowerCause.SPARE_SEATS);
+            start(next.get(), spare < policy.spareSeats() ? PowerCause.SPARE_SEATS : relief(PowerCause.SPARE_SEATS));
             spare += rules.seats(host(next.get()));
         }
         if (spare == 0 && needsRelief()) {
-            start(host -> rules.seats(host) > 0 || rules.needsRecovery(host), PowerCause.DEMAND);
+            start(host -> rules.seats(host) > 0 || rules.needsRecovery(host), relief(PowerCause.DEMAND));
         }
+    }
+
+    /** The cause of a start that relieves other hosts. */
+    private PowerCause relief(PowerCause belowLevel7) {
+        if (!view.featureLevel().covers(FeatureLevel.PLAIN_POWER_CAUSES)) {
+            return belowLevel7;
+        }
+        return hosts.values().stream().anyMatch(rules::isSaturated) ? PowerCause.HIGH_LOAD : PowerCause.DEMAND;
     }
 
     /** The empty hosts that the pool can do without. Starting ones replace none: they may fail. */
@@ -320,7 +324,7 @@ final class PoolPlan {
 
     private void start(HostId id, PowerCause cause) {
         Host host = host(id);
-        begin(isAbsent(host) ? clones.create(host, cause) : changes.begin(host, PowerAction.START, cause));
+        begin(host.isAbsent() ? clones.create(host, cause) : changes.begin(host, PowerAction.START, cause));
     }
 
     /** Records a host that has got an order. */
@@ -328,7 +332,7 @@ final class PoolPlan {
         startable.remove(host.id());
         put(host);
         if (host.powerState() == PowerState.CREATING && !clones.mayCreate()) {
-            startable.removeIf(id -> isAbsent(host(id)));
+            startable.removeIf(id -> host(id).isAbsent());
         }
     }
 

@@ -2,6 +2,7 @@ package io.usher.core.decide.power;
 
 import io.usher.core.decide.clone.CloneRules;
 import io.usher.core.decide.clone.PoolClones;
+import io.usher.core.decide.clone.Protection;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.host.Host;
@@ -59,8 +60,9 @@ final class PoolRules {
         HostPower power = PowerChanges.power(host);
         if (power.state() == PowerState.FAILED && power.stopRequested()) {
             PowerAction action = power.failure().orElseThrow().action();
-            boolean isKept =
-                    action == PowerAction.RESET && !power.isOrderedByHand() && CloneRules.isKeptFromReset(view, host);
+            boolean isKept = action == PowerAction.RESET
+                    && !power.isOrderedByHand()
+                    && !Protection.fromReset(view, host).yieldsToPool();
             return !isKept && mayTakeDown(host, action) ? changes.begin(host, action, power.cause()) : host;
         }
         if ((clones.isBroken(host) || CloneRules.isWrongKind(view, host)) && mayDelete(host)) {
@@ -87,7 +89,7 @@ final class PoolRules {
 
     private Host reset(Host host) {
         PowerAction reset = host.isFromTemplate() ? PowerAction.DELETE : PowerAction.RESET;
-        return !CloneRules.isKeptFromReset(view, host) && mayTakeDown(host, reset)
+        return Protection.fromReset(view, host).yieldsToPool() && mayTakeDown(host, reset)
                 ? changes.begin(host, reset, PowerCause.LOG_OFF)
                 : host;
     }
@@ -175,7 +177,7 @@ final class PoolRules {
     }
 
     boolean mayStart(Host host) {
-        if (host.powerState() == PowerState.ABSENT) {
+        if (host.isAbsent()) {
             return isEnabled(host) && clones.mayCreate();
         }
         boolean isReleased = host.hasOwnersFiles() && !view.bindings().isInForce(pool, host.id());

@@ -44,17 +44,18 @@ public final class PowerChanges {
 
     /**
      * Whether a user may be working on the host. One that is up may still run sessions that it has to end. A login that
-     * was reported after the order for a deletion, or the pool's for a stop, counts even if the host has been lost
-     * since.
+     * was reported after the order for a deletion or a stop counts even if the host has been lost since.
      */
     boolean isInUse(Host host) {
-        boolean isStoppedByPool = view.featureLevel().covers(FeatureLevel.KEPT_MACHINES)
+        boolean isLoginNews = view.featureLevel().covers(FeatureLevel.KEPT_MACHINES)
                 && host.power()
-                        .filter(power -> power.isGoingDown() && !power.isOrderedByHand())
+                        .filter(HostPower::isGoingDown)
+                        .filter(power -> !power.isOrderedByHand()
+                                || host.status().load().reported().compareTo(power.order()) >= 0)
                         .isPresent();
         return view.seats(host.id()).taken() > 0
                 || (host.isUp() && !isEmpty(host))
-                || ((host.powerState() == PowerState.DELETING || isStoppedByPool)
+                || ((host.powerState() == PowerState.DELETING || isLoginNews)
                         && host.status().load().logins() > 0);
     }
 
@@ -208,7 +209,7 @@ public final class PowerChanges {
             case STARTING -> host.isUp() ? on(host) : timedOut(host, PowerAction.START);
             // A user has logged on without asking a broker.
             case STOPPING, RESETTING, DELETING ->
-                isInUse(host) || CloneRules.isClaimed(view, host) ? interrupted(host) : host;
+                isInUse(host) || CloneRules.isErasureVoid(view, host) ? interrupted(host) : host;
             case OFF -> host.isUp() ? runsWhileOff(host) : host;
             case FAILED -> host.isUp() && !power.stopRequested() ? on(host) : host;
         };
@@ -246,7 +247,7 @@ public final class PowerChanges {
         }
         String verb = action == PowerAction.CREATE ? "create" : "start";
         String what = power.started() ? PowerFailure.NOT_REGISTERED : "the driver did not " + verb + " it";
-        return failed(host, action, what + " within " + timeout.toSeconds() + " s");
+        return failed(host, action, what + PowerFailure.within(timeout, view.featureLevel()));
     }
 
     /** Whether a start can be ordered. The registration that ends it needs a host that is not up. */

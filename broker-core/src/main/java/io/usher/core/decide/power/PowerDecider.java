@@ -13,6 +13,7 @@ import io.usher.core.decide.clone.CloneRecords;
 import io.usher.core.decide.clone.CloneResults;
 import io.usher.core.decide.clone.CloneRules;
 import io.usher.core.decide.clone.PoolClones;
+import io.usher.core.decide.clone.Protection;
 import io.usher.core.decide.common.CommandTable;
 import io.usher.core.decide.common.HostSignIns;
 import io.usher.core.decide.common.Refusals;
@@ -138,7 +139,7 @@ public final class PowerDecider {
             return Optional.of(
                     CloneRules.refuse(host, "the site was restored or rolled back; run 'usher pool resume' first"));
         }
-        return CloneRules.hasOwner(view, host)
+        return !Protection.fromDeletion(view, host).yieldsToAdministrator()
                 ? Optional.of(CloneRules.refuse(host, "it has an owner; run 'usher binding delete' first"))
                 : Optional.empty();
     }
@@ -183,7 +184,7 @@ public final class PowerDecider {
             return stale(host);
         }
         if ((power.state() == PowerState.DELETING && CloneRules.isRestored(view, host))
-                || CloneRules.isClaimed(view, host)
+                || CloneRules.isErasureVoid(view, host)
                 || CloneRules.awaitsReport(view, host)) {
             return stale(host);
         }
@@ -234,8 +235,9 @@ public final class PowerDecider {
 
     /** The loss of a personal desktop needs an administrator, and that of a new clone counts against its template. */
     private boolean isReplaceable(Host host) {
-        boolean isOnlyDoubted = host.files().unasked() && !CloneRules.hasOwner(view, host);
-        return (isOnlyDoubted || !CloneRules.isKept(view, host))
+        boolean isOnlyDoubted =
+                host.files().unasked() && Protection.fromDeletion(view, host).yieldsToAdministrator();
+        return (isOnlyDoubted || Protection.fromDeletion(view, host).yieldsToPool())
                 && host.cloned()
                         .filter(clone -> clone.stage() != CloneStage.NEW && !clone.mayBeCreated(context.now()))
                         .isPresent();

@@ -122,6 +122,15 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** An inventory may have only what has changed. */
     public static final FeatureLevel PARTIAL_INVENTORIES = new FeatureLevel(7);
 
+    /** The access record has a sign-out for every sign-in that is ended early. */
+    public static final FeatureLevel EVERY_SIGN_OUT = new FeatureLevel(7);
+
+    /** The audit log keeps long values whole. */
+    public static final FeatureLevel WHOLE_AUDIT_VALUES = new FeatureLevel(7);
+
+    /** A start for high load has a cause of its own, and failures give their timeouts with units. */
+    public static final FeatureLevel PLAIN_POWER_CAUSES = new FeatureLevel(7);
+
     /** Level 6 is released and frozen: a new command, field or decision needs level 7. */
     private static final int HIGHEST = 7;
 

@@ -2,6 +2,7 @@ package io.usher.core.model.host;
 
 import io.usher.core.model.AddedLater;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.health.HealthState;
 import io.usher.core.model.health.HostHealth;
@@ -12,6 +13,7 @@ import io.usher.core.model.power.HostClone;
 import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.MachineUse;
+import io.usher.core.model.power.PowerCause;
 import io.usher.core.model.power.PowerPolicy;
 import io.usher.core.model.power.PowerState;
 import java.util.Optional;
@@ -67,6 +69,20 @@ public record Host(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /** The place for a clone that its pool may create. See {@link #isAbsent}. */
+    public static Host absent(HostId id, PoolId pool, LogPosition position, LogTime now) {
+        // The stored form of a host needs a registration and a state, although there is nothing to register.
+        Registration none = new Registration(new HostIncarnation(position), "none", id + ":3389");
+        return new Host(
+                        id,
+                        pool,
+                        HostSettings.DEFAULTS,
+                        none,
+                        new HostStatus(HostState.LOST, now, Load.NONE, 0),
+                        position)
+                .with(HostPower.ABSENT.in(PowerState.ABSENT, PowerCause.TEMPLATE, now, position));
     }
 
     /** The host with other settings. A logon control set by an administrator has precedence over that of a schedule. */
@@ -225,6 +241,18 @@ public record Host(
     /** See {@link HostPower#isFromTemplate()}. */
     public boolean isFromTemplate() {
         return power.isPresent() && power.get().isFromTemplate();
+    }
+
+    /** Whether it is only the place for a clone. It is then neither up nor lost, and has no endpoint. */
+    public boolean isAbsent() {
+        return powerState() == PowerState.ABSENT;
+    }
+
+    /** Where its RDP server listens; empty for a clone that does not exist, or has not joined. */
+    public Optional<String> endpoint() {
+        boolean isUnknown =
+                isAbsent() || cloned().filter(clone -> !clone.hasJoined()).isPresent();
+        return isUnknown ? Optional.empty() : Optional.of(registration.endpoint());
     }
 
     /** See {@link HostPower#isPersonal()}. */

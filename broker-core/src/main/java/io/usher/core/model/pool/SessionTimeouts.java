@@ -1,6 +1,8 @@
 package io.usher.core.model.pool;
 
 import io.usher.core.model.Range;
+import io.usher.core.model.Spans;
+import java.time.Duration;
 import java.util.OptionalInt;
 
 /**
@@ -18,11 +20,16 @@ public record SessionTimeouts(OptionalInt lingerSeconds, OptionalInt disconnecte
     public static final SessionTimeouts INHERITED = new SessionTimeouts(OptionalInt.empty(), OptionalInt.empty());
 
     public SessionTimeouts {
-        if (lingerSeconds.isPresent()) {
-            Range.require("linger timeout in seconds", lingerSeconds.getAsInt(), 0, MAX_SECONDS);
+        lingerSeconds.ifPresent(seconds -> require("linger timeout", Duration.ofSeconds(seconds)));
+        disconnectedSeconds.ifPresent(seconds -> require("disconnected timeout", Duration.ofSeconds(seconds)));
+    }
+
+    /** Returns a valid timeout in seconds, and throws for any other. */
+    public static int require(String what, Duration timeout) {
+        Range.require(what, timeout, Duration.ZERO, Duration.ofSeconds(MAX_SECONDS));
+        if (timeout.getNano() != 0) {
+            throw new IllegalArgumentException(what + " must be whole seconds, found " + Spans.text(timeout));
         }
-        if (disconnectedSeconds.isPresent()) {
-            Range.require("disconnected timeout in seconds", disconnectedSeconds.getAsInt(), 0, MAX_SECONDS);
-        }
+        return (int) timeout.toSeconds();
     }
 }

@@ -21,5 +21,7 @@ public enum PowerCause {
     /** The template of its pool, or the maximum of machines, has changed. */
     TEMPLATE,
     /** It was a clone that had failed. */
-    FAILURE
+    FAILURE,
+    /** Other hosts of its pool had reached the load ceiling. */
+    HIGH_LOAD
 }

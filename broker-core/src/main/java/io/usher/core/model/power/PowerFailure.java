@@ -3,6 +3,8 @@ package io.usher.core.model.power;
 import io.usher.core.model.Identifier;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.Range;
+import io.usher.core.model.Spans;
+import io.usher.core.model.broker.FeatureLevel;
 import java.time.Duration;
 
 /**
@@ -25,6 +27,12 @@ public record PowerFailure(PowerAction action, String reason, LogTime time, int 
     static final int MAX_COUNT = 1_000_000;
 
     private static final int MAX_DOUBLINGS = 6;
+
+    /** A timeout as a reason states it. */
+    public static String within(Duration timeout, FeatureLevel level) {
+        return " within "
+                + (level.covers(FeatureLevel.PLAIN_POWER_CAUSES) ? Spans.text(timeout) : timeout.toSeconds() + " s");
+    }
 
     public PowerFailure {
         Identifier.requireText("reason", reason, MAX_REASON);

@@ -18,9 +18,7 @@ import io.usher.core.event.HostChange;
 import io.usher.core.event.RotationChanged;
 import io.usher.core.event.SignInUnlocked;
 import io.usher.core.model.StoredNames;
-import io.usher.core.model.audit.AuditChange;
 import io.usher.core.model.audit.AuditEntry;
-import io.usher.core.model.audit.Former;
 import io.usher.core.model.authority.Rotation;
 import io.usher.core.model.broker.Branding;
 import io.usher.core.model.broker.FeatureLevel;
@@ -33,40 +31,23 @@ import io.usher.core.model.notification.NotificationRule;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.PowerPolicy;
-import io.usher.core.model.resource.Icon;
 import io.usher.core.model.security.JoinToken;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.Session;
 import io.usher.core.state.BrokerView;
-import io.usher.core.state.Limits;
-import io.usher.core.state.encoding.RecordText;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Describes the changes of a command for the audit trail. Reads the state before the command. */
 public final class AuditWriter {
 
-    private static final int MAX_TEXT = 200;
-
-    /** Fields that change with every change carry no information. */
-    private static final List<String> FOLLOWING = List.of("changed", "created", "configured", "begins", "versions");
-
-    /** Larger former values are not kept, so their change cannot be reverted. */
-    private static final int MAX_FORMER = 4_096;
-
     private final BrokerView before;
-    private final List<AuditChange> changes = new ArrayList<>();
-    private boolean hasMore;
-    private Optional<Former> former = Optional.empty();
+    private final AuditChanges changes;
 
     private AuditWriter(BrokerView before) {
         this.before = before;
+        changes = new AuditChanges(before.featureLevel());
     }
 
     /** The audit entry of a command, without its hash; empty for routine commands and for those that change nothing. */
@@ -80,7 +61,7 @@ public final class AuditWriter {
         AuditWriter writer = new AuditWriter(before);
         writer.take(context, command, reply);
         for (Event event : before.featureLevel().covers(FeatureLevel.REVISED_DECISIONS) ? fewFirst(events) : events) {
-            if (writer.hasMore) {
+            if (writer.changes.hasMore()) {
                 break;
             }
             // A host that moves is added again with the same settings.
@@ -93,9 +74,9 @@ public final class AuditWriter {
                 context.now(),
                 context.origin(),
                 StoredNames.of(command.getClass()),
-                writer.changes,
-                writer.hasMore,
-                Reversal.needsFormer(command) ? writer.former : Optional.empty(),
+                writer.changes.all(),
+                writer.changes.hasMore(),
+                Reversal.needsFormer(command) ? writer.changes.former() : Optional.empty(),
                 ""));
     }
 
@@ -113,25 +94,29 @@ public final class AuditWriter {
     private void take(CommandContext context, Command command, Reply reply) {
         if (command instanceof CreateSignIn signIn) {
             UserName user = signIn.claims().user();
-            add("users/" + user, "name", renamed(before, command).orElseThrow().value(), user.value());
+            changes.add(
+                    "users/" + user,
+                    "name",
+                    renamed(before, command).orElseThrow().value(),
+                    user.value());
         }
         if (command instanceof SignOutUser signOut && reply instanceof Answer.UserSignedOut ended) {
-            add("users/" + signOut.user(), "signIns", Integer.toString(ended.signIns()), "0");
+            changes.add("users/" + signOut.user(), "signIns", Integer.toString(ended.signIns()), "0");
         }
         if (command instanceof SetLogTime set) {
             long step = set.time().epochMillis() - context.now().epochMillis();
-            add("sites/" + before.site().orElseThrow().id(), "logTime", "", "moved by " + step / 1_000 + " s");
+            changes.add("sites/" + before.site().orElseThrow().id(), "logTime", "", "moved by " + step / 1_000 + " s");
         }
         if (command instanceof ResumePool resume) {
-            add("pools/" + resume.id(), "resumed", "", "true");
+            changes.add("pools/" + resume.id(), "resumed", "", "true");
         }
         if (command instanceof EndJobs end) {
-            add("hosts/" + end.host(), "jobsOf", "", end.user().value());
+            changes.add("hosts/" + end.host(), "jobsOf", "", end.user().value());
         }
         if (command instanceof MoveHost move) {
             String pool =
                     before.host(move.id()).map(host -> host.pool().value()).orElse("");
-            add("hosts/" + move.id(), "pool", pool, move.pool().value());
+            changes.add("hosts/" + move.id(), "pool", pool, move.pool().value());
         }
     }
 
@@ -152,19 +137,22 @@ public final class AuditWriter {
         switch (event) {
             case Event.SiteChanged e -> take(e.site());
             case Event.BrokerChanged e ->
-                differ("brokers/" + e.broker().id(), before.broker(e.broker().id()), Optional.of(e.broker()));
+                changes.differ(
+                        "brokers/" + e.broker().id(), before.broker(e.broker().id()), Optional.of(e.broker()));
             case Event.PoolChanged e -> take(e.pool());
-            case Event.PoolDeleted e -> differ("pools/" + e.pool(), before.pool(e.pool()), Optional.empty());
+            case Event.PoolDeleted e -> changes.differ("pools/" + e.pool(), before.pool(e.pool()), Optional.empty());
             case Event.ResourceChanged e ->
-                differ(
+                changes.differ(
                         "resources/" + e.resource().id(),
                         before.resource(e.resource().id()),
                         Optional.of(e.resource()));
             case Event.ResourceDeleted e ->
-                differ("resources/" + e.resource(), before.resource(e.resource()), Optional.empty());
+                changes.differ("resources/" + e.resource(), before.resource(e.resource()), Optional.empty());
             case Event.FolderChanged e ->
-                differ("folders/" + e.folder().id(), before.folder(e.folder().id()), Optional.of(e.folder()));
-            case Event.FolderDeleted e -> differ("folders/" + e.folder(), before.folder(e.folder()), Optional.empty());
+                changes.differ(
+                        "folders/" + e.folder().id(), before.folder(e.folder().id()), Optional.of(e.folder()));
+            case Event.FolderDeleted e ->
+                changes.differ("folders/" + e.folder(), before.folder(e.folder()), Optional.empty());
             default -> takeOther(event);
         }
     }
@@ -172,19 +160,19 @@ public final class AuditWriter {
     private void takeOther(Event event) {
         switch (event) {
             case Event.ScheduleChanged e ->
-                differ(
+                changes.differ(
                         "schedules/" + e.schedule().id(),
                         before.schedule(e.schedule().id()),
                         Optional.of(e.schedule()));
             case Event.ScheduleDeleted e ->
-                differ("schedules/" + e.schedule(), before.schedule(e.schedule()), Optional.empty());
+                changes.differ("schedules/" + e.schedule(), before.schedule(e.schedule()), Optional.empty());
             case Event.NotificationRuleChanged e ->
-                differ(
+                changes.differ(
                         "notificationRules/" + e.rule().id(),
                         before.notifications().rule(e.rule().id()).map(NotificationRule::condition),
                         Optional.of(e.rule().condition()));
             case Event.NotificationRuleDeleted e ->
-                differ(
+                changes.differ(
                         "notificationRules/" + e.rule(),
                         before.notifications().rule(e.rule()).map(NotificationRule::condition),
                         Optional.empty());
@@ -195,59 +183,60 @@ public final class AuditWriter {
     private void takeOfSecurity(Event event) {
         switch (event) {
             case Event.RoleGranted(var grant) ->
-                add("roles/" + grant.identity(), "role", "", grant.role().name());
+                changes.add(
+                        "roles/" + grant.identity(), "role", "", grant.role().name());
             case Event.RoleRevoked(var grant) ->
-                add("roles/" + grant.identity(), "role", grant.role().name(), "");
+                changes.add("roles/" + grant.identity(), "role", grant.role().name(), "");
             case Event.CertificatesRevoked e ->
-                add(
+                changes.add(
                         "certificates/" + e.holder().name(),
                         "revoked",
                         "",
                         e.holder().unit());
             case Event.SecondFactorsChanged e ->
-                add(
+                changes.add(
                         "users/" + e.factors().user(),
                         "secondFactors",
                         "",
                         e.change().name());
-            case SignInUnlocked e -> add("users/" + e.user(), "failedAttempts", "", "0");
+            case SignInUnlocked e -> changes.add("users/" + e.user(), "failedAttempts", "", "0");
             case AccountsLinked e
             when e.added().isEmpty() ->
                 before.security().linkedAccounts().all().stream()
                         .filter(linked -> e.removed().contains(linked.id()))
-                        .forEach(linked -> add("users/" + linked.user(), "account", "linked", ""));
+                        .forEach(linked -> changes.add("users/" + linked.user(), "account", "linked", ""));
             case CredentialChanged e ->
-                differ("credentials/" + e.id(), before.roles().credential(e.id().value()), e.credential());
+                changes.differ("credentials/" + e.id(), before.roles().credential(e.id().value()), e.credential());
             case Event.JoinTokenChanged e -> take(e.token());
             case Event.JoinTokenRemoved e ->
-                differ(
+                changes.differ(
                         "joinTokens/" + e.token(),
                         before.security().joinToken(e.token()).map(JoinToken::settings),
                         Optional.empty());
             case RotationChanged e -> take(e.rotation());
-            case GatewayRemoved e -> add("gateways/" + e.gateway(), "registered", "true", "");
+            case GatewayRemoved e -> changes.add("gateways/" + e.gateway(), "registered", "true", "");
             default -> takeOfHosts(event);
         }
     }
 
-    /** The power settings are one field, whose text is cut off before the template. */
+    /** The power settings are one field, whose text was cut off before the template below level 7. */
     private void take(Pool pool) {
         String name = "pools/" + pool.id();
         Optional<Pool> known = before.pool(pool.id());
         PowerPolicy was = known.map(old -> old.settings().powerPolicy()).orElse(PowerPolicy.DEFAULTS);
         PowerPolicy is = pool.settings().powerPolicy();
-        add(
+        changes.add(
                 name,
                 "template",
                 was.template().map(Machine::value).orElse(""),
                 is.template().map(Machine::value).orElse(""));
-        add(name, "maxMachines", Integer.toString(was.maxMachines()), Integer.toString(is.maxMachines()));
-        differ(name, known, Optional.of(pool));
+        changes.add(name, "maxMachines", Integer.toString(was.maxMachines()), Integer.toString(is.maxMachines()));
+        changes.differ(name, known, Optional.of(pool));
     }
 
     private void take(Rotation rotation) {
         Optional<Rotation> former = before.security().rotations().inProgress();
-        add(
+        changes.add(
                 "ca",
                 "rotation",
                 former.map(old -> old.phase().name()).orElse(""),
@@ -260,14 +249,15 @@ public final class AuditWriter {
         SiteConfig config = site.config().orElse(SiteConfig.NONE);
         if (!config.equals(before.config())) {
             for (String key : config.differences(before.config())) {
-                add("config", key, value(before.config(), key, "(secret)"), value(config, key, "(new secret)"));
+                changes.add("config", key, value(before.config(), key, "(secret)"), value(config, key, "(new secret)"));
             }
         } else if (!branding.equals(before.branding())) {
-            differ("branding", Optional.of(before.branding()), Optional.of(branding));
+            changes.differ("branding", Optional.of(before.branding()), Optional.of(branding));
         } else if (site.securitySettings().equals(before.securitySettings())) {
-            differ("sites/" + site.id(), before.site().map(AuditWriter::bare), Optional.of(bare(site)));
+            changes.differ("sites/" + site.id(), before.site().map(AuditWriter::bare), Optional.of(bare(site)));
         } else {
-            differ("securitySettings", Optional.of(before.securitySettings()), Optional.of(site.securitySettings()));
+            changes.differ(
+                    "securitySettings", Optional.of(before.securitySettings()), Optional.of(site.securitySettings()));
         }
     }
 
@@ -287,37 +277,38 @@ public final class AuditWriter {
     private void take(JoinToken token) {
         String name = "joinTokens/" + token.id();
         if (token.joined().isEmpty()) {
-            differ(name, Optional.empty(), Optional.of(token.settings()));
+            changes.differ(name, Optional.empty(), Optional.of(token.settings()));
         } else {
-            add(name, "joined", "", token.joined().get(token.joined().size() - 1));
+            changes.add(name, "joined", "", token.joined().get(token.joined().size() - 1));
         }
     }
 
     private void takeOfHosts(Event event) {
         if (event instanceof Event.BindingChanged e) {
-            add(
+            changes.add(
                     "hosts/" + e.binding().host(),
                     "owner",
                     "",
-                    RecordText.text(e.binding().owner()));
+                    changes.text(e.binding().owner()));
         } else if (event instanceof Event.BindingRemoved e) {
             Optional<HostBinding> binding = before.bindings().find(e.host());
-            binding.ifPresent(this::keep);
-            String owner = binding.map(known -> RecordText.text(known.owner())).orElse("");
-            add("hosts/" + e.host(), "owner", owner, "");
+            binding.ifPresent(changes::keep);
+            String owner = binding.map(known -> changes.text(known.owner())).orElse("");
+            changes.add("hosts/" + e.host(), "owner", owner, "");
         } else if (event instanceof Event.HostChanged e) {
             take(e.host(), e.change());
         } else if (event instanceof Event.HostRemoved e) {
-            differ("hosts/" + e.host(), before.host(e.host()).map(Host::settings), Optional.empty());
+            changes.differ("hosts/" + e.host(), before.host(e.host()).map(Host::settings), Optional.empty());
         } else if (event instanceof Event.SessionChanged e) {
             Session session = e.session();
             String state = before.session(session.id())
                     .map(known -> known.state().name())
                     .orElse("");
-            add("sessions/" + session.id(), "state", state, session.state().name());
+            changes.add(
+                    "sessions/" + session.id(), "state", state, session.state().name());
         } else if (event instanceof Event.ActionChanged e) {
             Action action = e.action();
-            add(
+            changes.add(
                     "hosts/" + action.host(),
                     "action",
                     "",
@@ -329,65 +320,19 @@ public final class AuditWriter {
     private void take(Host host, HostChange change) {
         String name = "hosts/" + host.id();
         Optional<Host> known = before.host(host.id());
-        differ(name, known.map(Host::settings), Optional.of(host.settings()));
+        changes.differ(name, known.map(Host::settings), Optional.of(host.settings()));
         if (change == HostChange.IDENTITY_CHANGED) {
-            differ(name, known.flatMap(Host::trust), host.trust());
+            changes.differ(name, known.flatMap(Host::trust), host.trust());
         }
         if (change == HostChange.FILES_CHANGED && !host.files().kept()) {
-            add(name, "cleaned", "", "true");
+            changes.add(name, "cleaned", "", "true");
         }
         if (change == HostChange.POWER_CHANGED) {
-            add(
+            changes.add(
                     name,
                     "power",
                     known.orElseThrow().powerState().name(),
                     host.powerState().name());
         }
-    }
-
-    private void differ(String object, Optional<? extends Record> old, Optional<? extends Record> now) {
-        old.ifPresent(this::keep);
-        Map<String, String> was = old.map(RecordText::fields).orElseGet(TreeMap::new);
-        Map<String, String> is = now.map(RecordText::fields).orElseGet(TreeMap::new);
-        Set<String> names = new LinkedHashSet<>(is.keySet());
-        // Only a list of one kind can be empty, and records keep their order.
-        names.addAll(was.keySet());
-        for (String name : names) {
-            if (!FOLLOWING.contains(name)) {
-                add(object, name, was.getOrDefault(name, ""), is.getOrDefault(name, ""));
-            }
-        }
-    }
-
-    private void keep(Record old) {
-        if (former.isEmpty()
-                && old instanceof Former known
-                && RecordText.text(old).length() <= MAX_FORMER) {
-            former = Optional.of(known);
-        }
-    }
-
-    private void add(String object, String field, String was, String is) {
-        if (was.equals(is)) {
-            return;
-        }
-        if (changes.size() >= Limits.AUDIT_CHANGES) {
-            hasMore = true;
-        } else {
-            changes.add(new AuditChange(object, field, shown(field, was), shown(field, is)));
-        }
-    }
-
-    private static String shown(String field, String value) {
-        return field.equals("settings.icon") || field.equals("logo") ? Icon.readable(value) : shortened(value);
-    }
-
-    private static String shortened(String text) {
-        if (text.length() <= MAX_TEXT) {
-            return text;
-        }
-        // A lone surrogate has no bytes in UTF-8.
-        int end = Character.isHighSurrogate(text.charAt(MAX_TEXT - 1)) ? MAX_TEXT - 1 : MAX_TEXT;
-        return text.substring(0, end) + "...";
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -42,6 +43,11 @@ public final class AccountLinks implements LinkedAccounts {
     @Override
     public List<LinkedAccount> of(ProviderAccount account) {
         return List.copyOf(byAccount.getOrDefault(account, List.of()));
+    }
+
+    @Override
+    public Optional<LinkedAccount> find(LogPosition id) {
+        return rows.find(id);
     }
 
     @Override

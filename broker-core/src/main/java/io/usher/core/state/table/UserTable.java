@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -65,6 +66,11 @@ public final class UserTable<R extends UserRecord> implements UserRecords<R> {
     @Override
     public Collection<R> all() {
         return rows.all();
+    }
+
+    @Override
+    public Optional<R> find(LogPosition id) {
+        return rows.find(id);
     }
 
     @Override

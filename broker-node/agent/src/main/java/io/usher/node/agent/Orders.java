@@ -9,6 +9,7 @@ import io.usher.node.agent.session.SessionSourceException;
 import io.usher.node.agent.session.UserMessage;
 import io.usher.node.process.BootClock;
 import io.usher.node.process.DaemonThreads;
+import io.usher.node.process.FailureWords;
 import io.usher.proto.v1.ConnectRequest.ActionReport;
 import io.usher.proto.v1.ConnectResponse.Order;
 import java.time.Duration;
@@ -113,7 +114,7 @@ final class Orders {
         sources.execute(() -> {
             Carried result = new Carried(false, List.of(), toEnd, Set.of());
             try {
-                result = tellSource(forSource, toEnd, !isAnyTooEarly);
+                result = carryOutAll(forSource, toEnd, !isAnyTooEarly);
             } finally {
                 carried.accept(result); // Even after a failure: until this call no other orders are accepted.
             }
@@ -139,7 +140,7 @@ final class Orders {
                 || (endsSession(order) && presence.isArriving(AgentResourceNames.session(order.getSession())));
     }
 
-    private synchronized Carried tellSource(List<Order> orders, Map<SessionId, LogPosition> toEnd, boolean isInTime) {
+    private synchronized Carried carryOutAll(List<Order> orders, Map<SessionId, LogPosition> toEnd, boolean isInTime) {
         ends.retain(orders.stream().map(Order::getOrderId).collect(Collectors.toSet()));
         showMessages(orders);
         Duration end = clock.sinceBoot().plus(MAX_TIME_AT_ONCE);
@@ -208,7 +209,7 @@ final class Orders {
         } catch (RuntimeException e) {
             LOG.error("order={} for session={} caused an unexpected error", order.getOrderId(), order.getSession(), e);
             report.setFailure(FailureReason.of(new SessionSourceException(
-                    SessionSourceException.Kind.FAILED, "the agent failed, see its log: " + e, e)));
+                    SessionSourceException.Kind.FAILED, "the agent failed, see its log: " + FailureWords.of(e), e)));
         }
         boolean once = order.getKind() == Order.Kind.KIND_MESSAGE || order.getKind() == Order.Kind.KIND_REBOOT;
         if (once) {

@@ -40,7 +40,7 @@ class OrdersTest {
         assertThat(reported.get(0).all()).isFalse();
         assertThat(reported.get(0).reports())
                 .extracting(ActionReport::getFailure)
-                .containsExactly("the agent failed, see its log: java.lang.IllegalStateException: planned");
+                .containsExactly("the agent failed, see its log: planned");
     }
 
     @Test

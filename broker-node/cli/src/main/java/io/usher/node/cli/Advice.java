@@ -104,9 +104,6 @@ public final class Advice {
         advice.put(ErrorReason.ERROR_REASON_POOL_EXISTS, "choose another id, or change it with 'usher pool update'");
         advice.put(ErrorReason.ERROR_REASON_POOL_NOT_FOUND, "see 'usher pool list'");
         advice.put(
-                ErrorReason.ERROR_REASON_POOL_IN_USE,
-                "remove them first: see 'usher host list --pool', 'usher resource list' and 'usher schedule list'");
-        advice.put(
                 ErrorReason.ERROR_REASON_RESOURCE_EXISTS,
                 "choose another id, or change it with 'usher resource update'");
         advice.put(
@@ -120,8 +117,6 @@ public final class Advice {
                 ErrorReason.ERROR_REASON_FOLDER_EXISTS, "choose another id, or change it with 'usher folder update'");
         advice.put(ErrorReason.ERROR_REASON_FOLDER_IN_ITSELF, "choose another parent: see 'usher folder list'");
         advice.put(ErrorReason.ERROR_REASON_FOLDER_NOT_FOUND, "see 'usher folder list'");
-        advice.put(
-                ErrorReason.ERROR_REASON_FOLDER_NOT_EMPTY, "see 'usher folder list' and 'usher resource list -o wide'");
         advice.put(ErrorReason.ERROR_REASON_CHANGE_NOT_FOUND, "see 'usher audit list'");
         advice.put(ErrorReason.ERROR_REASON_LOCKOUT, "add a replacement first, or confirm with --allow-lockout");
         advice.put(ErrorReason.ERROR_REASON_NOT_REVERTIBLE, "see the change with 'usher audit list -o json'");
@@ -129,7 +124,6 @@ public final class Advice {
                 ErrorReason.ERROR_REASON_TOKEN_KEYS_UNKNOWN,
                 "try again; if the error persists, the log of the broker says why it cannot reach oidc.issuer");
         advice.put(ErrorReason.ERROR_REASON_HOST_NOT_FOUND, "see 'usher host list'");
-        advice.put(ErrorReason.ERROR_REASON_HOST_IS_UP, "stop its agent and wait until 'usher host get' shows LOST");
         advice.put(
                 ErrorReason.ERROR_REASON_TOO_FEW_OPEN_HOSTS,
                 "enable another host first, or use --allow-below-minimum with 'drain', 'disable' or the schedule");

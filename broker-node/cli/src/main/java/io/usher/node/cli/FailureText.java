@@ -7,11 +7,15 @@ import io.usher.node.config.Address;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A failed call in words: {@code error: <what>; <why> [REASON]; <what to do>}, and a line for each detail. */
 public final class FailureText {
+    /** The metadata of these adds only etags, or counts of 0. */
+    private static final Set<String> TOLD_IN_FULL = Set.of("ETAG_MISMATCH", "POOL_IN_USE", "FOLDER_NOT_EMPTY");
+
     private static final String ADVICE = "; ";
 
     private FailureText() {}
@@ -34,6 +38,9 @@ public final class FailureText {
                     .append(fault.field())
                     .append(": ")
                     .append(fault.description());
+        }
+        if (failure.decisive().reason().filter(TOLD_IN_FULL::contains).isPresent()) {
+            return text.toString();
         }
         failure.decisive().metadata().forEach((key, value) -> {
             // Metadata repeats the variable parts of the message for programs; people need only what is missing there.

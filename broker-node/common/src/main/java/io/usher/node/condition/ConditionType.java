@@ -85,17 +85,17 @@ public enum ConditionType {
     }
 
     /** Returns a condition of the whole site, or of the machine that reports it. */
-    public Condition of(String text) {
-        return of(Condition.SITE, text);
+    public Condition of(Problem problem) {
+        return of(Condition.SITE, problem);
     }
 
     /** Returns a condition of one thing, such as {@code gateways/g1}. */
-    public Condition of(String subject, String text) {
-        return new Condition(this, subject, text);
+    public Condition of(String subject, Problem problem) {
+        return new Condition(this, subject, problem);
     }
 
-    /** As {@link #of(String)}, for each text. */
-    public List<Condition> ofEach(Collection<String> texts) {
-        return texts.stream().map(this::of).toList();
+    /** As {@link #of(Problem)}, for each. */
+    public List<Condition> ofEach(Collection<Problem> problems) {
+        return problems.stream().map(this::of).toList();
     }
 }

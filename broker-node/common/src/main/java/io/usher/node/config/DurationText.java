@@ -1,5 +1,6 @@
 package io.usher.node.config;
 
+import io.usher.core.model.Spans;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,18 +32,7 @@ public final class DurationText {
 
     /** Writes a duration so that {@link #parse} reads the same, to the millisecond. */
     public static String format(Duration duration) {
-        if (duration.toMillis() == 0) {
-            return "0s";
-        }
-        return unit(duration.toDays(), "d")
-                + unit(duration.toHoursPart(), "h")
-                + unit(duration.toMinutesPart(), "m")
-                + unit(duration.toSecondsPart(), "s")
-                + unit(duration.toMillisPart(), "ms");
-    }
-
-    private static String unit(long count, String unit) {
-        return count == 0 ? "" : count + unit;
+        return Spans.text(duration);
     }
 
     private static long number(@org.jspecify.annotations.Nullable String group, int unitLength) {

@@ -1,5 +1,6 @@
 package io.usher.node.pki;
 
+import io.usher.node.condition.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,15 +22,18 @@ public final class AuthorityWarnings {
      *
      * @throws IOException when they cannot be read
      */
-    public static Optional<String> of(TlsDirectory directory, Instant now) throws IOException {
+    public static Optional<Problem> of(TlsDirectory directory, Instant now) throws IOException {
         if (RotationFiles.isRotating(directory)) {
-            return Optional.of("the site's CA is being rotated; 'usher ca status' shows what the rotation waits for");
+            return Optional.of(new Problem(
+                    "the site's CA is being rotated", "'usher ca status' shows what the rotation waits for"));
         }
         for (Path file : List.of(directory.authority(), directory.brokersAuthority())) {
             Instant end = AuthorityBundle.read(file).own().get(0).getNotAfter().toInstant();
             if (end.isBefore(now.plus(AHEAD))) {
-                return Optional.of("the site's CA expires at " + end.truncatedTo(ChronoUnit.SECONDS)
-                        + ", and the site stops working then; replace it before with 'usher ca rotate'");
+                return Optional.of(new Problem(
+                        "the site's CA expires at " + end.truncatedTo(ChronoUnit.SECONDS)
+                                + ", and the site stops working then",
+                        "replace it before with 'usher ca rotate'"));
             }
         }
         return Optional.empty();

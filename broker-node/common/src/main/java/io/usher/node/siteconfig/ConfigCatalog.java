@@ -18,4 +18,13 @@ public record ConfigCatalog(List<ConfigSection> sections) {
     public List<ConfigKey<?>> keys() {
         return sections.stream().flatMap(section -> section.keys().stream()).toList();
     }
+
+    /** Returns the label of a key after the title of its section, such as "Directory: Servers". */
+    public Optional<String> label(String name) {
+        return sections.stream()
+                .flatMap(section -> section.keys().stream()
+                        .filter(key -> key.name().equals(name))
+                        .map(key -> section.title() + ": " + key.field().label()))
+                .findFirst();
+    }
 }

@@ -1,5 +1,6 @@
 package io.usher.node.tls;
 
+import io.usher.node.condition.Problem;
 import io.usher.node.pki.PemContents;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ public final class CertificateExpiry {
      *
      * @param files PEM, with certificates or CAs
      */
-    public static List<String> warnings(Collection<Path> files, Instant now) {
+    public static List<Problem> warnings(Collection<Path> files, Instant now) {
         return files.stream()
                 .distinct()
                 .sorted()
@@ -57,14 +58,15 @@ public final class CertificateExpiry {
                 .min(Comparator.naturalOrder());
     }
 
-    private static Optional<String> warning(Path file, Instant now) {
+    private static Optional<Problem> warning(Path file, Instant now) {
         try {
             return first(file)
                     .filter(end -> end.isBefore(now.plus(AHEAD)))
-                    .map(end -> "a certificate in " + file + (end.isAfter(now) ? " expires at " : " expired at ") + end
-                            + ": replace the file, since connections fail with an expired certificate");
+                    .map(end -> new Problem(
+                            "a certificate in " + file + (end.isAfter(now) ? " expires at " : " expired at ") + end,
+                            "replace the file, since connections fail with an expired certificate"));
         } catch (IOException | GeneralSecurityException e) {
-            return Optional.of("the certificates in " + file + " cannot be read: " + e.getMessage());
+            return Optional.of(new Problem("the certificates in " + file + " cannot be read: " + e.getMessage(), ""));
         }
     }
 }

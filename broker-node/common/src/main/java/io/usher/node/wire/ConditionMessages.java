@@ -5,6 +5,7 @@ import io.usher.core.model.Identifier;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
 import io.usher.node.condition.ListedCondition;
+import io.usher.node.condition.Problem;
 import io.usher.proto.v1.SiteCondition;
 
 /** Maps conditions to the API's message, and back. */
@@ -19,8 +20,8 @@ public final class ConditionMessages {
                 .setSeverity(SiteCondition.Severity.valueOf(
                         "SEVERITY_" + condition.type().severity()))
                 .addSubjects(condition.subject())
-                .setCause(condition.cause())
-                .setRemedy(condition.remedy())
+                .setCause(condition.problem().cause())
+                .setRemedy(condition.problem().remedy())
                 .build();
     }
 
@@ -39,6 +40,8 @@ public final class ConditionMessages {
                 .orElse(ConditionType.OTHER)
                 .of(
                         given.getSubjectsList().stream().findFirst().orElse(Condition.SITE),
-                        Identifier.sanitizeText(Condition.text(given.getCause(), given.getRemedy()), MAX_TEXT));
+                        new Problem(
+                                Identifier.sanitizeText(given.getCause(), MAX_TEXT),
+                                Identifier.sanitizeText(given.getRemedy(), MAX_TEXT)));
     }
 }

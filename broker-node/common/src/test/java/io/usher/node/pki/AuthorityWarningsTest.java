@@ -21,10 +21,11 @@ class AuthorityWarningsTest {
 
         assertThat(AuthorityWarnings.of(directory, late.minus(Duration.ofDays(2))))
                 .isEmpty();
-        assertThat(AuthorityWarnings.of(directory, late).orElseThrow())
+        assertThat(AuthorityWarnings.of(directory, late).orElseThrow().toString())
                 .contains("2036-02-27T12:00:00Z", "'usher ca rotate'");
 
         RotationFiles.create(directory, late);
-        assertThat(AuthorityWarnings.of(directory, late).orElseThrow()).contains("'usher ca status'");
+        assertThat(AuthorityWarnings.of(directory, late).orElseThrow().toString())
+                .contains("'usher ca status'");
     }
 }

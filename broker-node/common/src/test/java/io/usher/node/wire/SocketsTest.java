@@ -62,11 +62,11 @@ class SocketsTest {
                         new ConnectException("connect(..) failed with error(-111): Connection refused")))
                 .isEqualTo("Connection refused");
         assertThat(Sockets.errorMessage(new ConnectException("Connection refused (connect failed): /10.0.0.1:7402")))
-                .isEqualTo("Connection refused: /10.0.0.1:7402");
+                .isEqualTo("Connection refused at 10.0.0.1:7402");
         assertThat(Sockets.errorMessage(new NoRouteToHostException("No route to host (connect failed)")))
                 .isEqualTo("No route to host");
         assertThat(Sockets.errorMessage(new ConnectException())).isEqualTo("java.net.ConnectException");
         assertThat(Sockets.errorMessage(new NoRouteToHostException("null: /10.0.0.1:7402")))
-                .isEqualTo("No route to host: /10.0.0.1:7402");
+                .isEqualTo("No route to host at 10.0.0.1:7402");
     }
 }

@@ -6,6 +6,8 @@ import io.usher.node.rdp.ClientAddresses;
 import io.usher.node.rdp.ConnectionListener;
 import io.usher.node.rdp.Direction;
 import io.usher.node.rdp.Fallback;
+import io.usher.node.rdp.GatewayReason;
+import io.usher.node.rdp.Reason;
 import io.usher.node.rdp.Router;
 import io.usher.node.rdp.Routing;
 import io.usher.node.wire.HostNames;
@@ -77,7 +79,7 @@ public final class AssigningRouter implements Router {
         String sent = routing instanceof Routing.UserHint hint ? hint.userName() : "";
         String user = userName(sent);
         if (user.isEmpty()) {
-            return away("no_user_name", "");
+            return away(GatewayReason.NO_USER_NAME, "");
         }
         InetAddress address = client.getAddress();
         return TruncatedNames.mayBeCut(sent)
@@ -91,7 +93,7 @@ public final class AssigningRouter implements Router {
                 .thenCompose(direction -> {
                     // A filtering rule may allow only the one user who has this name.
                     boolean isKeptOut = direction instanceof Direction.Away away
-                            && away.reason().equals(KEPT_OUT);
+                            && away.reason().code().equals(KEPT_OUT);
                     return isKeptOut && !guest.name().equals(user)
                             ? direct(user, address, wasAnswered -> {})
                             : CompletableFuture.completedFuture(direction);
@@ -100,7 +102,7 @@ public final class AssigningRouter implements Router {
 
     private CompletionStage<Direction> direct(String user, InetAddress address, ConnectionListener listener) {
         if (!named.enter(address, user)) {
-            return away("too_many_users_of_address", about(user));
+            return away(GatewayReason.TOO_MANY_USERS_OF_ADDRESS, about(user));
         }
         ConnectionListener leaving = wasAnswered -> {
             named.left(address, user);
@@ -185,7 +187,7 @@ public final class AssigningRouter implements Router {
                             + " networks; remove the port unless such clients need it",
                     settings.resource());
         }
-        return away(refused.reason(), about(user) + ": " + refused.message());
+        return away(new Reason.Other(refused.reason()), about(user) + ": " + refused.message());
     }
 
     private CompletionStage<Direction> direction(Attempt attempt, String user, InetAddress client) {
@@ -202,7 +204,9 @@ public final class AssigningRouter implements Router {
                                     client,
                                     attempt.listener(),
                                     attempt.failover().next())
-                            : away("unknown_host", about(user) + ": no address for " + assignment.getEndpoint()));
+                            : away(
+                                    GatewayReason.UNKNOWN_HOST,
+                                    about(user) + ": no address for " + assignment.getEndpoint()));
         }
         Direction.Way way = new Direction.Way(addresses, Optional.of(assignment.getTicket()));
         return CompletableFuture.completedFuture(new Direction.To(assignment.getSession(), way, attempt));
@@ -220,7 +224,7 @@ public final class AssigningRouter implements Router {
         return direct.isEmpty() ? List.of(assignment.getEndpoint()) : direct;
     }
 
-    private static CompletionStage<Direction> away(String reason, String about) {
+    private static CompletionStage<Direction> away(Reason reason, String about) {
         return CompletableFuture.completedFuture(new Direction.Away(reason, about));
     }
 

@@ -36,9 +36,11 @@ final class AcmeValidation extends ChannelInboundHandlerAdapter {
                         (challenge, failure) -> {
                             if (failure != null) {
                                 refusals.close(
-                                        client, new Direction.Away("no_acme_challenge", Sockets.errorMessage(failure)));
+                                        client,
+                                        new Direction.Away(
+                                                GatewayReason.NO_ACME_CHALLENGE, Sockets.errorMessage(failure)));
                             } else if (challenge.isEmpty()) {
-                                refusals.close(client, "no_acme_challenge");
+                                refusals.close(client, GatewayReason.NO_ACME_CHALLENGE);
                             } else if (client.isOpen()) {
                                 shakeHands(challenge.get(), hello);
                             }
@@ -68,6 +70,6 @@ final class AcmeValidation extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        refusals.close(client, "broken_connection");
+        refusals.close(client, GatewayReason.BROKEN_CONNECTION);
     }
 }

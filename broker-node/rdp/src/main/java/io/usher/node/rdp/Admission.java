@@ -29,5 +29,5 @@ public sealed interface Admission {
      * @param reason stable name of the reason, for the log and the counters, one of a small fixed set; never holds the
      *     token
      */
-    record Refused(String reason) implements Admission {}
+    record Refused(Reason reason) implements Admission {}
 }

@@ -94,7 +94,7 @@ final class BrowserHandler extends ChannelInboundHandlerAdapter {
         InetAddress address = ClientOrigin.of(client).getAddress();
         if (!backend.server().isProxy().test(address)) {
             if (!backend.connections().enter(address)) {
-                refusals.close(client, "too_many_of_address");
+                refusals.close(client, GatewayReason.TOO_MANY_OF_ADDRESS);
                 return;
             }
             client.closeFuture().addListener(closed -> backend.connections().left(address));
@@ -106,7 +106,7 @@ final class BrowserHandler extends ChannelInboundHandlerAdapter {
                 .connect(Sockets.at(backend.server().socket().apply(ClientOrigin.destination(client))));
         connecting.addListener(connected -> {
             if (!connected.isSuccess()) {
-                refusals.close(client, new Direction.Away("full", Sockets.errorMessage(connected.cause())));
+                refusals.close(client, new Direction.Away(GatewayReason.FULL, Sockets.errorMessage(connected.cause())));
             } else if (client.isOpen()) {
                 splice(client, connecting.channel());
             } else {

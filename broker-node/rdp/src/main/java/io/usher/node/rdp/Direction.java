@@ -28,10 +28,10 @@ public sealed interface Direction {
      *     token
      * @param about further details for the log, on one line; may be empty
      */
-    record Away(String reason, String about) implements Direction {
+    record Away(Reason reason, String about) implements Direction {
 
         /** Answers a health check, which is neither counted nor logged. */
-        public static final Away PROBE = new Away("probe", "");
+        public static final Away PROBE = new Away(GatewayReason.PROBE, "");
     }
 
     /**

@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /** Waits a limited time for the first packet of a connection, and passes it on. */
@@ -64,7 +63,7 @@ final class FirstPacketHandler extends ByteToMessageDecoder {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         done = true;
-        refusals.close(context.channel(), "broken_connection");
+        refusals.close(context.channel(), GatewayReason.BROKEN_CONNECTION);
     }
 
     private void refuse(ChannelHandlerContext context, ByteBuf in, FirstPacketParsing.Fault fault) {
@@ -73,7 +72,7 @@ final class FirstPacketHandler extends ByteToMessageDecoder {
                 ? "it begins with a PROXY protocol header, which is accepted from clients.balancers only"
                 : "";
         in.skipBytes(in.readableBytes());
-        refusals.close(context.channel(), new Direction.Away(fault.name().toLowerCase(Locale.ROOT), about));
+        refusals.close(context.channel(), new Direction.Away(fault, about));
     }
 
     private static boolean isProxyHeader(ByteBuf in) {
@@ -84,7 +83,7 @@ final class FirstPacketHandler extends ByteToMessageDecoder {
     private void late(ChannelHandlerContext context) {
         if (!done && context.channel().isOpen()) {
             done = true;
-            refusals.close(context.channel(), "first_packet_late");
+            refusals.close(context.channel(), GatewayReason.FIRST_PACKET_LATE);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.usher.node.rdp;
 
+import java.util.Locale;
+
 /** The result of parsing the first bytes of a connection. */
 sealed interface FirstPacketParsing {
 
@@ -22,7 +24,7 @@ sealed interface FirstPacketParsing {
     record Invalid(Fault fault) implements FirstPacketParsing {}
 
     /** What is wrong with a first packet. */
-    enum Fault {
+    enum Fault implements Reason {
         /** Neither a TPKT header nor a preconnection PDU. */
         NOT_RDP,
         /** A preconnection PDU of an unknown version, or whose lengths do not fit each other. */
@@ -36,6 +38,11 @@ sealed interface FirstPacketParsing {
         /** Something other than one negotiation request after the token. */
         NEGOTIATION,
         /** Bytes after the first packet before it was answered. */
-        TOO_EARLY
+        TOO_EARLY;
+
+        @Override
+        public String code() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 }

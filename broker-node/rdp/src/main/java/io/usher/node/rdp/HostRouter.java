@@ -41,7 +41,7 @@ public final class HostRouter implements Router {
     @Override
     public CompletionStage<Direction> direct(Routing routing, InetSocketAddress client) {
         if (!(routing instanceof Routing.Token token)) {
-            return CompletableFuture.completedFuture(new Direction.Away("no_ticket", ""));
+            return CompletableFuture.completedFuture(new Direction.Away(GatewayReason.NO_TICKET, ""));
         }
         if (!isDown) {
             return admit(token, client);
@@ -51,7 +51,7 @@ public final class HostRouter implements Router {
 
     private CompletionStage<Direction> turnAway(Routing.Token token) {
         policy.turnedAway(token.text());
-        return CompletableFuture.completedFuture(new Direction.Away("session_host_down", ""));
+        return CompletableFuture.completedFuture(new Direction.Away(GatewayReason.SESSION_HOST_DOWN, ""));
     }
 
     private CompletionStage<Direction> admit(Routing.Token token, InetSocketAddress client) {

@@ -44,13 +44,14 @@ final class HttpsRedirect extends SimpleChannelInboundHandler<HttpObject> {
             refusals.close(
                     context.channel(),
                     new Direction.Away(
-                            "not_rdp",
+                            GatewayReason.NOT_RDP,
                             "nor TLS or HTTP; a PROXY protocol header is accepted from clients.balancers only"));
         } else if ("https".equalsIgnoreCase(request.headers().get("x-forwarded-proto"))) {
             // The browser is at that address already, and would be redirected forever.
             refusals.close(
                     context.channel(),
-                    new Direction.Away("not_rdp", "a reverse proxy sent plain HTTP; have it connect with https://"));
+                    new Direction.Away(
+                            GatewayReason.NOT_RDP, "a reverse proxy sent plain HTTP; have it connect with https://"));
         } else {
             FullHttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.FOUND);
             String path = PATH.matcher(request.uri()).matches() ? request.uri() : "/";

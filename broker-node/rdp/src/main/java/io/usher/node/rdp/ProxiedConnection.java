@@ -65,7 +65,7 @@ final class ProxiedConnection {
 
     void arrived(FirstPacket packet) {
         if (!packet.offersTls() && !shared.accepted().withoutTls()) {
-            shared.refusals().close(client, new Direction.Away("no_tls", "the client offers no TLS"));
+            shared.refusals().close(client, new Direction.Away(GatewayReason.NO_TLS, "the client offers no TLS"));
             return;
         }
         follow(packet, shared.router().direct(packet.routing(), ClientOrigin.of(client)));
@@ -125,7 +125,7 @@ final class ProxiedConnection {
             shared.refusals().close(client, away);
         } else {
             LOG.warn("the decision about client={} failed", ClientOrigin.of(client), failure);
-            shared.refusals().close(client, "no_decision");
+            shared.refusals().close(client, GatewayReason.NO_DECISION);
         }
     }
 
@@ -151,7 +151,7 @@ final class ProxiedConnection {
                                 return;
                             }
                             if (isInVain) {
-                                turnAway(admitted, "session_host_down");
+                                turnAway(admitted, GatewayReason.SESSION_HOST_DOWN);
                             } else {
                                 reach(packet, admitted);
                             }
@@ -163,7 +163,7 @@ final class ProxiedConnection {
         CompletableFuture<Void> current = attempt;
         Future<?> limit = client.eventLoop()
                 .schedule(
-                        () -> failOver(packet, admitted, "session_host_late", late()),
+                        () -> failOver(packet, admitted, GatewayReason.SESSION_HOST_LATE, late()),
                         shared.limits().connect().toNanos(),
                         TimeUnit.NANOSECONDS);
         current.thenRun(() -> limit.cancel(false));
@@ -176,7 +176,11 @@ final class ProxiedConnection {
         };
         Runnable closed = () -> {
             if (!current.isDone()) {
-                failOver(packet, admitted, "session_host_down", new IOException("closed without a response"));
+                failOver(
+                        packet,
+                        admitted,
+                        GatewayReason.SESSION_HOST_DOWN,
+                        new IOException("closed without a response"));
             }
         };
         connect(
@@ -232,7 +236,7 @@ final class ProxiedConnection {
                 LOG.warn(
                         "session host {} refused the connection: {}", address, Sockets.errorMessage(connected.cause()));
                 if (others.isEmpty()) {
-                    failOver(packet, admitted, "session_host_down", connected.cause());
+                    failOver(packet, admitted, GatewayReason.SESSION_HOST_DOWN, connected.cause());
                 } else {
                     connect(packet, admitted.by(new Direction.Way(others, way.ticket())), bootstrap);
                 }
@@ -255,14 +259,14 @@ final class ProxiedConnection {
                                 splice(packet, admitted, host);
                             } else {
                                 LOG.warn("session host {} is not trusted: {}", remote, failure.getMessage());
-                                failOver(packet, admitted, "session_host_down", failure);
+                                failOver(packet, admitted, GatewayReason.SESSION_HOST_DOWN, failure);
                             }
                         },
                         client.eventLoop());
     }
 
     /** The client has received nothing yet, so another host can answer its first packet. */
-    private void failOver(FirstPacket packet, Direction.To admitted, String reason, Throwable cause) {
+    private void failOver(FirstPacket packet, Direction.To admitted, Reason reason, Throwable cause) {
         Optional<Fallback> fallback = admitted.listener().fallback();
         if (fallback.isEmpty()) {
             turnAway(admitted, reason);
@@ -288,7 +292,7 @@ final class ProxiedConnection {
                         client.eventLoop());
     }
 
-    private void turnAway(Direction.To admitted, String reason) {
+    private void turnAway(Direction.To admitted, Reason reason) {
         foundNobody(admitted);
         shared.refusals().close(client, reason);
     }

@@ -47,7 +47,7 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
                 header.release();
             }
             if (!isAmongFew.getAsBoolean()) {
-                refuse(context, new Direction.Away("too_many_of_address", ""));
+                refuse(context, new Direction.Away(GatewayReason.TOO_MANY_OF_ADDRESS, ""));
             }
         } else if (isRefused) {
             ReferenceCountUtil.release(message);
@@ -78,7 +78,7 @@ final class ProxyHeaderHandler extends ChannelInboundHandlerAdapter {
             refuse(
                     context,
                     new Direction.Away(
-                            "proxy_header",
+                            GatewayReason.PROXY_HEADER,
                             "expected a PROXY protocol header, as this address is in clients.balancers; set"
                                     + " send-proxy or send-proxy-v2 there"));
         }

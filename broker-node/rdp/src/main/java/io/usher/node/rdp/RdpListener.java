@@ -204,7 +204,7 @@ public final class RdpListener implements AutoCloseable {
             int open = counters.openGauge().incrementAndGet();
             client.closeFuture().addListener(closed -> counters.openGauge().decrementAndGet());
             if (open > limits.connections() || counters.waiting() >= limits.waiting()) {
-                shared.refusals().close(client, "full");
+                shared.refusals().close(client, GatewayReason.FULL);
                 return;
             }
             ProxiedConnection connection = new ProxiedConnection(client, shared);
@@ -213,7 +213,7 @@ public final class RdpListener implements AutoCloseable {
                         .addLast(new HAProxyMessageDecoder(ProxyHeaderHandler.MAXIMUM_FACTS))
                         .addLast(new ProxyHeaderHandler(connection::isAmongFew, shared.refusals()));
             } else if (!connection.isAmongFew()) {
-                shared.refusals().close(client, "too_many_of_address");
+                shared.refusals().close(client, GatewayReason.TOO_MANY_OF_ADDRESS);
                 return;
             }
             clients.add(client);

@@ -28,16 +28,20 @@ final class Refusals {
     }
 
     /** Refuses a client. */
-    void close(Channel client, String reason) {
+    void close(Channel client, Reason reason) {
         close(client, new Direction.Away(reason, ""));
     }
 
     /** Refuses a client, with further details in the log. */
     void close(Channel client, Direction.Away away) {
-        counters.refused(away.reason());
+        counters.refused(away.reason().code());
         if (mayWrite()) {
             String about = away.about().isEmpty() ? "" : " " + away.about();
-            LOG.info("refused client={} reason={}{}", ClientOrigin.of(client), away.reason(), about);
+            LOG.info(
+                    "refused client={} reason={}{}",
+                    ClientOrigin.of(client),
+                    away.reason().code(),
+                    about);
         }
         client.close();
     }

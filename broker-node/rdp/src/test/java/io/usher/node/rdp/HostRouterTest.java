@@ -35,12 +35,12 @@ class HostRouterTest {
 
         first.listener().foundNobody();
 
-        assertThat(direct(router, "second")).isEqualTo(new Direction.Away("session_host_down", ""));
+        assertThat(direct(router, "second")).isEqualTo(new Direction.Away(GatewayReason.SESSION_HOST_DOWN, ""));
         assertThat(asked).containsExactly("first", "first found nobody", "second was turned away");
         try (ServerSocket back = new ServerSocket(sessionHost.getPort(), 5, sessionHost.getAddress())) {
             assertThat(direct(router, "second"))
                     .as("it takes connections and says nothing")
-                    .isEqualTo(new Direction.Away("session_host_down", ""));
+                    .isEqualTo(new Direction.Away(GatewayReason.SESSION_HOST_DOWN, ""));
             var second = router.direct(new Routing.Token("second"), CLIENT).toCompletableFuture();
             var another = router.direct(new Routing.Token("another"), CLIENT).toCompletableFuture();
             back.accept().close();

@@ -366,7 +366,7 @@ class RdpListenerTest {
         return CompletableFuture.completedFuture(
                 token.equals("good")
                         ? new Admission.Admitted("s-1-0", wasAnswered -> LEFT.incrementAndGet())
-                        : new Admission.Refused("unknown"));
+                        : new Admission.Refused(new Reason.Other("unknown")));
     }
 
     private void open(ListenerSettings.Limits limits, TicketPolicy doorkeeper) throws IOException {

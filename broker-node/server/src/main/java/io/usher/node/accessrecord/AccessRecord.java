@@ -4,6 +4,7 @@ import io.usher.core.Outcome;
 import io.usher.core.command.Command;
 import io.usher.core.command.CommandContext;
 import io.usher.core.state.BrokerView;
+import io.usher.node.condition.Problem;
 import io.usher.node.process.DaemonThreads;
 import io.usher.node.replication.LogObserver;
 import java.nio.file.Path;
@@ -131,8 +132,8 @@ public final class AccessRecord implements LogObserver, AutoCloseable {
     }
 
     /** A warning for the operator while the record cannot be written. */
-    public Optional<String> warning() {
-        return writer.failure().map(why -> "it cannot write its access record: " + why);
+    public Optional<Problem> warning() {
+        return writer.failure().map(why -> new Problem("it cannot write its access record: " + why, ""));
     }
 
     RecordWriter writer() {

@@ -3,6 +3,7 @@ package io.usher.node.accessrecord;
 import static io.usher.node.accessrecord.CommandEvents.word;
 
 import io.usher.core.Outcome;
+import io.usher.core.command.AdvanceRotation;
 import io.usher.core.command.Answer;
 import io.usher.core.command.ChangeSettings;
 import io.usher.core.command.Command;
@@ -11,12 +12,15 @@ import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.DeleteSignIn;
 import io.usher.core.command.EnrollSecondFactor;
 import io.usher.core.command.MarkHostLost;
+import io.usher.core.command.ProposeAuthorities;
 import io.usher.core.command.RedeemJoinToken;
 import io.usher.core.command.Refusal;
 import io.usher.core.command.RemoveHost;
 import io.usher.core.command.RenewCertificate;
+import io.usher.core.command.ResetSecondFactors;
 import io.usher.core.command.RevokeCertificates;
 import io.usher.core.command.SignOutUser;
+import io.usher.core.command.StartRotation;
 import io.usher.core.command.UpdateSiteConfig;
 import io.usher.core.command.VerifySecondFactor;
 import io.usher.core.event.Event;
@@ -38,8 +42,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.accessrecord.AccessEvent.What;
 import io.usher.node.accessrecord.AccessEvent.Who;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /**
  * Derives sign-ins, their failures and issued certificates from a command. Uses nothing but the log and the state, so
@@ -76,8 +79,9 @@ record IdentityEvents(BrokerView before, CommandContext context, Outcome outcome
             redeemed(redeemed);
         } else if (command instanceof RenewCertificate renewal) {
             renewed(renewal);
-        } else if (has(SignInRemoved.class)) {
-            reasonOfSignOuts(command).ifPresent(this::signedOutAll);
+        }
+        if (!(command instanceof DeleteSignIn || command instanceof SignOutUser) && has(SignInRemoved.class)) {
+            signedOutBy(command);
         }
         if (command instanceof VerifySecondFactor verified) {
             before.security().signIn(verified.tokenSha256()).ifPresent(this::factorChecked);
@@ -145,21 +149,36 @@ record IdentityEvents(BrokerView before, CommandContext context, Outcome outcome
         return new Who(user, source.clientAddress(), "", source.gateway());
     }
 
-    private static Optional<String> reasonOfSignOuts(Command command) {
-        if (command instanceof MarkHostLost || command instanceof RemoveHost || command instanceof RevokeCertificates) {
-            return Optional.of("host-gone");
+    private void signedOutBy(Command command) {
+        switch (command) {
+            case MarkHostLost _, RemoveHost _, RevokeCertificates _ -> signedOutAll("host-gone", any -> true);
+            case UpdateSiteConfig _, ChangeSettings _ -> signedOutAll("method-removed", any -> true);
+            case Command _ when !before.featureLevel().covers(FeatureLevel.EVERY_SIGN_OUT) -> {}
+            case CreateSignIn created ->
+                signedOutAll(
+                        "too-many-sign-ins",
+                        old -> isLive(old) && !old.tokenSha256().equals(created.linkSha256()));
+            case ResetSecondFactors _ -> signedOutAll("by-staff", this::isLive);
+            case StartRotation _, AdvanceRotation _, ProposeAuthorities _ -> signedOutAll("ca-rotated", this::isLive);
+            default -> signedOutAll("host-gone", this::isLive);
         }
-        return Optional.of("method-removed")
-                .filter(reason -> command instanceof UpdateSiteConfig || command instanceof ChangeSettings);
     }
 
-    private void signedOutAll(String reason) {
-        Set<Event> removed = outcome.events().stream()
-                .filter(SignInRemoved.class::isInstance)
-                .collect(Collectors.toSet());
-        before.security().signIns().all().stream()
-                .filter(signIn -> removed.contains(new SignInRemoved(signIn.id())))
-                .forEach(signIn -> add(AccessKind.SIGN_OUT, who(signIn.user(), ""), reason));
+    private boolean isLive(SignIn signIn) {
+        return !signIn.under(before.securitySettings()).isOver(context.now()) && !isWaiting(signIn);
+    }
+
+    private void signedOutAll(String reason, Predicate<SignIn> counts) {
+        // Most sign-ins remove an expired one, so this must not read them all.
+        for (Event event : outcome.events()) {
+            if (event instanceof SignInRemoved removed) {
+                before.security()
+                        .signIns()
+                        .find(removed.signIn())
+                        .filter(counts)
+                        .ifPresent(signIn -> add(AccessKind.SIGN_OUT, who(signIn.user(), ""), reason));
+            }
+        }
     }
 
     private void factorsChanged(SecondFactorsChanged changed) {

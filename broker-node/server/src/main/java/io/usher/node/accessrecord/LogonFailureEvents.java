@@ -32,6 +32,8 @@ import java.util.Optional;
  * @param before the state before the command
  */
 record LogonFailureEvents(BrokerView before, Outcome outcome, CommandEvents events) {
+    static final String APPLICATION_FAILED = "application-failed";
+
     void derive(Command command) {
         if (command instanceof ReportLogon report) {
             reported(
@@ -100,7 +102,7 @@ record LogonFailureEvents(BrokerView before, Outcome outcome, CommandEvents even
                 .filter(failure -> !earlier.equals(Optional.of(failure)))
                 .flatMap(failure -> before.resource(failure.launch().resource()))
                 .filter(resource -> resource.kind() == ResourceKind.APPLICATION)
-                .ifPresent(resource -> add(session, Optional.of(resource.id()), "application-failed"));
+                .ifPresent(resource -> add(session, Optional.of(resource.id()), APPLICATION_FAILED));
     }
 
     private void add(Session session, Optional<ResourceId> resource, String cause) {

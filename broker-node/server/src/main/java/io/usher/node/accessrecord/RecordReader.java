@@ -110,28 +110,19 @@ public final class RecordReader {
     }
 
     /** Adds the events of a period to totals. */
-    public void count(EventFilter filter, Totals totals, Deadline deadline) {
-        long start = filter.startTime();
-        EventFilter extended = filter.since(start - LOOK_BACK_MILLIS);
+    public void count(Totals totals, Deadline deadline) {
+        EventFilter filter = totals.filter();
+        EventFilter extended = filter.since(filter.startTime() - LOOK_BACK_MILLIS);
         for (DayFile file : files(extended)) {
             read(file, 0, deadline, line -> {
                 if (line.time() >= filter.endTime()) {
                     return false;
                 }
-                if (line.time() < start) {
-                    totals.addEarlier(line, extended, start);
-                } else {
-                    totals.carryOver(start);
-                    totals.add(line, filter.matches(line));
-                }
+                totals.add(line, extended.matches(line));
                 return true;
             });
         }
-        long end = Math.min(filter.endTime(), contents.time());
-        if (end > start) {
-            totals.carryOver(start);
-        }
-        totals.endConnections(end);
+        totals.finish(Math.min(filter.endTime(), contents.time()));
     }
 
     /** The earliest events that the record has in a range of revisions; empty if it lacks the whole range. */

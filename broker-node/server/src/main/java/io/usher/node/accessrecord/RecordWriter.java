@@ -1,6 +1,7 @@
 package io.usher.node.accessrecord;
 
 import io.usher.node.process.DaemonThreads;
+import io.usher.node.process.FailureWords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,7 +131,7 @@ final class RecordWriter implements AutoCloseable {
             }
             return true;
         } catch (IOException | RuntimeException e) {
-            failed(e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString(), e);
+            failed(FailureWords.of(e), e);
             schedule(isDue, RETRY, RecordDirectory::save);
             return false;
         } finally {

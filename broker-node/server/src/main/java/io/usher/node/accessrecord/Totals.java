@@ -1,10 +1,6 @@
 package io.usher.node.accessrecord;
 
-import io.usher.core.model.security.NameForm;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -25,7 +21,7 @@ public final class Totals {
     private static final int MAX_USERS = 100_000;
 
     /** Further concurrent connections add no time. */
-    private static final int MAX_CONNECTIONS = 250_000;
+    static final int MAX_CONNECTIONS = 250_000;
 
     private static final Set<AccessKind> COUNTED = EnumSet.of(
             AccessKind.SIGN_IN,
@@ -36,35 +32,24 @@ public final class Totals {
             AccessKind.LOGON_FAILED,
             AccessKind.CONNECT);
 
-    private final Grouping grouping;
-    private final NameForm names;
-    private final ZoneId zone;
+    private final RowKeys rowKeys;
+    private final EventFilter filter;
+    private final boolean isAboutResources;
     private final Optional<String> after;
     private final int limit;
     private final Map<String, Row> rows = new HashMap<>();
     private final TreeSet<String> keys = new TreeSet<>();
     private final Map<String, Integer> users = new HashMap<>();
     private final Map<String, Connection> connections = new HashMap<>();
-    private final Map<String, Earlier> earlier = new HashMap<>();
     private final RepeatedLaunches repeats = new RepeatedLaunches();
+    private final ResourcesInUse resources = new ResourcesInUse();
     private boolean hasMore;
-    private String day = "";
-    private long dayEnd;
+    private boolean hasBegun;
 
-    /** What a row stands for. */
-    public enum Grouping {
-        USER,
-        RESOURCE,
-        HOST,
-        DAY
-    }
+    /** @param keys of the rows that get its time */
+    private record Connection(List<String> keys, String user, long since) {}
 
-    private record Connection(Row row, long since) {}
-
-    /** A connection from before the period, with the key of its row. */
-    private record Earlier(String key, String user) {}
-
-    /** The sums of one user, resource, host or day. */
+    /** The sums of one user, group, resource, host or day. */
     public static final class Row {
         private final String key;
         private final Map<AccessKind, Long> counts = new EnumMap<>(AccessKind.class);
@@ -85,7 +70,7 @@ public final class Totals {
             return counts.getOrDefault(kind, 0L);
         }
 
-        /** How many different users signed in, launched or connected. */
+        /** How many different users launched or connected. */
         public int users() {
             return users.cardinality();
         }
@@ -101,16 +86,20 @@ public final class Totals {
     }
 
     /**
-     * @param zone in which days begin
      * @param after the last key of the previous page
      * @param limit the most rows of the page
      */
-    public Totals(Grouping grouping, NameForm names, ZoneId zone, Optional<String> after, int limit) {
-        this.grouping = grouping;
-        this.names = names;
-        this.zone = zone;
+    public Totals(RowKeys rowKeys, EventFilter filter, Optional<String> after, int limit) {
+        this.rowKeys = rowKeys;
+        this.filter = filter;
         this.after = after;
         this.limit = limit;
+        isAboutResources = rowKeys.grouping() == RowKeys.Grouping.RESOURCE
+                || !filter.resource().isEmpty();
+    }
+
+    EventFilter filter() {
+        return filter;
     }
 
     /** The rows of the page, in order of key. */
@@ -122,102 +111,107 @@ public final class Totals {
         return hasMore;
     }
 
-    /** Takes an event from before the start of the period, to learn which connections are open then. */
-    void addEarlier(Line line, EventFilter filter, long start) {
-        AccessKind kind = line.kind();
-        repeats.take(line, kind);
-        if (endsConnection(kind)) {
-            earlier.remove(line.session());
-        }
-        if (kind == AccessKind.CONNECT && earlier.size() < MAX_CONNECTIONS && filter.matches(line)) {
-            key(line, start).ifPresent(key -> earlier.put(line.session(), new Earlier(key, line.user())));
-        }
-    }
-
     /**
-     * Counts the users and the time of those connections from the start of the period on. Only the first call has any.
+     * Takes the next event. One from before the period tells which connections are open at its start.
+     *
+     * @param isSelected whether it matches the filter, apart from the period
      */
-    void carryOver(long start) {
-        if (earlier.isEmpty()) {
-            return;
-        }
-        earlier.forEach((session, open) -> row(open.key()).ifPresent(row -> {
-            row.lastTime = start;
-            addUser(row, open.user());
-            connections.put(session, new Connection(row, start));
-        }));
-        earlier.clear();
-    }
-
-    private static boolean endsConnection(AccessKind kind) {
-        return kind == AccessKind.CONNECT || kind == AccessKind.DISCONNECT || kind == AccessKind.SESSION_END;
-    }
-
-    /** @param isSelected false for an event that counts only as the end of a connection */
     void add(Line line, boolean isSelected) {
+        if (line.time() >= filter.startTime()) {
+            begin();
+        }
         AccessKind kind = line.kind();
         boolean isRepeat = repeats.take(line, kind);
-        if (endsConnection(kind) && !connections.isEmpty()) {
-            Connection ended = connections.remove(line.session());
-            if (ended != null) {
-                end(ended, line.time());
-            }
+        long time = Math.max(line.time(), filter.startTime());
+        if (kind == AccessKind.CONNECT || kind == AccessKind.DISCONNECT || kind == AccessKind.SESSION_END) {
+            end(line.session(), time);
         }
-        if (isSelected && !isRepeat && COUNTED.contains(kind)) {
-            key(line, line.time()).flatMap(this::row).ifPresent(row -> count(line, kind, row));
+        if (hasBegun && isSelected && !isRepeat && COUNTED.contains(kind)) {
+            rowKeys.of(line, time).forEach(key -> row(key).ifPresent(row -> count(line, kind, row)));
+        }
+        if (kind == AccessKind.CONNECT) {
+            open(line, isSelected ? rowKeys.of(line, time) : List.of(), time);
+        }
+        if (isAboutResources) {
+            resources.take(line, kind, isSelected).ifPresent(failed -> handBack(line, failed, time));
         }
     }
 
     /** Counts the connections that are still open up to a time. */
-    void endConnections(long time) {
-        connections.values().forEach(open -> end(open, time));
-        connections.clear();
+    void finish(long time) {
+        if (time > filter.startTime()) {
+            begin();
+        }
+        List.copyOf(connections.keySet()).forEach(session -> end(session, time));
     }
 
-    private static void end(Connection connection, long time) {
-        connection.row().connectedMillis += time - connection.since();
+    /** Counts the users who are connected at the start of the period. */
+    private void begin() {
+        if (!hasBegun) {
+            hasBegun = true;
+            connections.values().forEach(this::countUser);
+        }
+    }
+
+    private void countUser(Connection connection) {
+        connection
+                .keys()
+                .forEach(key -> row(key).ifPresent(row -> {
+                    row.lastTime = connection.since();
+                    addUser(row, connection.user());
+                }));
+    }
+
+    private void open(Line line, List<String> ofRows, long time) {
+        // Only the failure of an application can make a connection count that was not selected.
+        if ((isAboutResources || !ofRows.isEmpty()) && connections.size() < MAX_CONNECTIONS) {
+            connections.put(line.session(), new Connection(ofRows, line.user(), time));
+        }
+    }
+
+    /** Returns whether the session had a connection. */
+    private boolean end(String session, long time) {
+        Connection ended = connections.remove(session);
+        if (ended == null) {
+            return false;
+        }
+        for (String key : ended.keys()) {
+            Row row = rows.get(key);
+            if (row != null) {
+                row.connectedMillis += time - ended.since();
+            }
+        }
+        return true;
+    }
+
+    private void handBack(Line line, ResourcesInUse.Use failed, long time) {
+        if (end(line.session(), time)) {
+            failed.former().filter(ResourcesInUse.Use::isSelected).ifPresent(former -> {
+                Connection rest = new Connection(rowKeys.of(line, time, former.resource()), line.user(), time);
+                connections.put(line.session(), rest);
+                if (hasBegun) {
+                    countUser(rest);
+                }
+            });
+        }
     }
 
     private void count(Line line, AccessKind kind, Row row) {
         row.counts.merge(kind, (long) line.count(), Long::sum);
         row.lastTime = line.time();
-        if (kind != AccessKind.SIGN_IN && kind != AccessKind.LAUNCH && kind != AccessKind.CONNECT) {
-            return;
-        }
-        addUser(row, line.user());
-        if (kind == AccessKind.CONNECT && connections.size() < MAX_CONNECTIONS) {
-            connections.put(line.session(), new Connection(row, line.time()));
+        if (kind == AccessKind.LAUNCH || kind == AccessKind.CONNECT) {
+            addUser(row, line.user());
         }
     }
 
     private void addUser(Row row, String user) {
-        row.users.set(grouping == Grouping.USER ? 0 : number(names.user(user)));
+        row.users.set(rowKeys.grouping() == RowKeys.Grouping.USER ? 0 : number(rowKeys.user(user)));
     }
 
     private int number(String user) {
         return users.size() < MAX_USERS
                 ? users.computeIfAbsent(user, unknown -> users.size())
                 : users.getOrDefault(user, MAX_USERS - 1);
-    }
-
-    /** Sign-ins have no resource and no host, and make no row there. */
-    private Optional<String> key(Line line, long time) {
-        return switch (grouping) {
-            case USER -> Optional.of(names.user(line.user()));
-            case RESOURCE -> Optional.of(line.resource()).filter(id -> !id.isEmpty());
-            case HOST -> Optional.of(line.host()).filter(id -> !id.isEmpty());
-            case DAY -> Optional.of(dayOf(time));
-        };
-    }
-
-    /** Times never go back in the record. */
-    private String dayOf(long time) {
-        if (time >= dayEnd) {
-            LocalDate date = LocalDate.ofInstant(Instant.ofEpochMilli(time), zone);
-            day = date.toString();
-            dayEnd = date.plusDays(1).atStartOfDay(zone).toInstant().toEpochMilli();
-        }
-        return day;
     }
 
     /** A row that makes room for a smaller key never comes back, so the rows that stay have missed nothing. */

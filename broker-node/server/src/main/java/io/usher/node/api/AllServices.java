@@ -2,6 +2,7 @@ package io.usher.node.api;
 
 import io.grpc.BindableService;
 import io.usher.node.api.acme.AcmeGrpc;
+import io.usher.node.api.audit.AuditGrpc;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.gateway.GatewayGrpc;
 import io.usher.node.api.report.UserGrpc;

@@ -6,6 +6,7 @@ import io.usher.node.api.call.ClockCheck;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.proto.v1.BrokerStatus;
 import io.usher.proto.v1.ErrorReason;
 import java.time.Duration;
@@ -28,8 +29,9 @@ final class ClusterWarnings {
         List<Condition> found = new ArrayList<>(clocks(brokers));
         disabled.forEach(broker -> found.add(ConditionType.BROKER_DISABLED.of(
                 "brokers/" + broker,
-                "broker " + broker + " is disabled and serves no clients; enable it with 'usher broker enable " + broker
-                        + "'")));
+                new Problem(
+                        "broker " + broker + " is disabled and serves no clients",
+                        "enable it with 'usher broker enable " + broker + "'"))));
         return found;
     }
 
@@ -48,9 +50,10 @@ final class ClusterWarnings {
                 .filter(broker -> Math.abs(clock(broker) - median) > MAX_CLOCK_SKEW_MILLIS)
                 .map(broker -> ConditionType.CLOCK.of(
                         "brokers/" + broker.getBroker(),
-                        "the clock of broker " + broker.getBroker() + " is " + apart(clock(broker) - median)
-                                + " of the others; synchronize it with NTP:"
-                                + " leases, schedules and certificates depend on it"))
+                        new Problem(
+                                "the clock of broker " + broker.getBroker() + " is " + apart(clock(broker) - median)
+                                        + " of the others",
+                                "synchronize it with NTP:" + " leases, schedules and certificates depend on it")))
                 .toList();
     }
 

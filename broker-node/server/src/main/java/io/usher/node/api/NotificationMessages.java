@@ -90,7 +90,7 @@ public final class NotificationMessages {
         List<ListedCondition> named =
                 conditions.stream().limit(ConditionNow.MAX_NAMES).toList();
         String text = named.stream()
-                .map(listed -> isOver ? listed.message().split("; ", 2)[0] : listed.message())
+                .map(listed -> isOver ? listed.cause() : listed.message())
                 .collect(Collectors.joining(
                         ". ", (isOver ? "Resolved in site " : "Problem in site ") + site + ": ", ""));
         NotificationMessage.Builder message = NotificationMessage.newBuilder()

@@ -184,13 +184,18 @@ public final class SignInGrpc extends SignInServiceGrpc.SignInServiceImplBase {
                     boolean canCheck = isPortal
                             && request.getCheckedMethodsList()
                                     .contains(METHODS.toProto(signIn.claims().method()));
-                    return new SignInUse(calls)
-                            .record(signIn, !request.getBackground(), canCheck)
-                            .thenApply(credential -> GetSignInResponse.newBuilder()
+                    SignInUse use = new SignInUse(calls);
+                    CompletionStage<?> recorded =
+                            request.getBackground() ? CompletableFuture.completedStage(true) : use.recordUse(signIn);
+                    CompletionStage<Optional<String>> check =
+                            canCheck ? use.claimCheck(signIn) : CompletableFuture.completedStage(Optional.empty());
+                    return check.thenCombine(
+                            recorded,
+                            (credential, done) -> GetSignInResponse.newBuilder()
                                     .setCloseTunnels(true)
                                     .setHeader(call.header(found))
                                     .setSignIn(toProto(signIn, isPortal))
-                                    .setCredential(credential)
+                                    .setCredential(credential.orElse(""))
                                     .build());
                 }));
     }

@@ -2,6 +2,7 @@ package io.usher.node.backup;
 
 import com.google.common.collect.Comparators;
 import io.usher.core.state.StateImage;
+import io.usher.node.process.FailureWords;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -117,7 +117,7 @@ public final class ScheduledBackups {
         } catch (IOException | RuntimeException e) {
             String reason = e instanceof AccessDeniedException denied
                     ? "the broker has no permission for " + denied.getFile()
-                    : Objects.requireNonNullElse(e.getMessage(), e.toString());
+                    : FailureWords.of(e);
             LOG.warn("the backup failed, and will be tried again: {}", e.toString());
             finish(Optional.of(reason), isForced);
         }

@@ -8,6 +8,7 @@ import io.usher.node.process.DaemonThreads;
 import io.usher.node.process.EventLoops;
 import io.usher.node.process.WarmUp;
 import io.usher.node.replication.codec.LogFormat;
+import io.usher.node.wire.Plural;
 import io.usher.node.wire.ServiceManager;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ final class BrokerProcess {
                 try {
                     runner.begin();
                     if (beginning.decrementAndGet() == 0) {
-                        ServiceManager.ready("serves " + runners.size() + (runners.size() == 1 ? " site" : " sites"));
+                        ServiceManager.ready("serves " + Plural.of(runners.size(), "site"));
                         WarmUp.start(BrokerWarmUp::new);
                     }
                     goOn(runner, left);

@@ -1,5 +1,6 @@
 package io.usher.node.broker;
 
+import io.usher.node.condition.Problem;
 import io.usher.node.peer.JoinLink;
 import io.usher.node.peer.JoinLink.Progress;
 import io.usher.node.replication.GroupMembers;
@@ -101,16 +102,18 @@ final class MembershipCheck {
     }
 
     /** Warnings about other sites with the same id. */
-    List<String> otherSites() {
+    List<Problem> otherSites() {
         return site.otherSites();
     }
 
     /** What must be corrected before this waiting broker can be added. */
-    String whyItWaits(Replication replication) {
+    Problem whyItWaits(Replication replication) {
         return site.whyNobodyAnswers(replication.members())
-                .map(why -> "this broker is waiting to be added, and cannot reach any broker of the site: " + why)
-                .orElse("this broker is waiting to be added: run 'usher broker add "
-                        + replication.control().self() + "' on a broker of the site");
+                .map(why -> new Problem(
+                        "this broker is waiting to be added, and cannot reach any broker of the site: " + why, ""))
+                .orElse(new Problem(
+                        "this broker is waiting to be added",
+                        "run 'usher broker add " + replication.control().self() + "' on a broker of the site"));
     }
 
     /** Whether this broker leads and has not heard another one of the group for a while. */

@@ -24,9 +24,12 @@ import io.usher.node.web.MonitoringPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Connects the monitoring port with the parts of the broker that it reports on. */
 final class MonitoringWiring {
+    private static final String NOT_READY =
+            "this broker cannot assign sessions: it is disabled, or there is no primary";
 
     private final ServerConfig config;
     private final ApiPort clients;
@@ -86,7 +89,10 @@ final class MonitoringWiring {
         return MonitoringPort.open(
                 new InetSocketAddress(listen.host(), listen.port()),
                 known,
-                new MonitoringPort.Sources(registry, health::commits));
+                new MonitoringPort.Sources(
+                        registry,
+                        () -> CompletableFuture.completedStage(
+                                health.commits() ? Optional.empty() : Optional.of(NOT_READY))));
     }
 
     /** The configuration check has made sure that an API with TLS has CAs for clients. */

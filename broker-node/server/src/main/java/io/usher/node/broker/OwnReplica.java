@@ -7,6 +7,7 @@ import io.usher.node.backup.ScheduledBackups;
 import io.usher.node.broker.config.ServerConfig;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.feed.MissedArrivals;
 import io.usher.node.pki.AuthorityFiles;
 import io.usher.node.pki.AuthorityWarnings;
@@ -95,27 +96,31 @@ record OwnReplica(
         return status.plus(found);
     }
 
-    private List<String> certificateWarnings() throws IOException {
-        List<String> warnings = new ArrayList<>();
+    private List<Problem> certificateWarnings() throws IOException {
+        List<Problem> warnings = new ArrayList<>();
         Instant now = Instant.now();
-        Optional<String> ofAuthority =
+        Optional<Problem> ofAuthority =
                 authority.isPresent() ? AuthorityWarnings.of(authority.get(), now) : Optional.empty();
         // Every broker has the same CA, so one warning is enough.
         ofAuthority.filter(warning -> replication.control().leading()).ifPresent(warnings::add);
         warnings.addAll(CertificateExpiry.warnings(certificates, now));
         if (authority.isPresent() && !AuthorityFiles.areThere(authority.get())) {
-            warnings.add("it does not have the keys of the site's CA yet, and gets them from another broker that has"
-                    + " them; until then it issues no certificates");
+            warnings.add(new Problem(
+                    "it does not have the keys of the site's CA yet, and gets them from another broker that has"
+                            + " them",
+                    "until then it issues no certificates"));
         }
         return warnings;
     }
 
     /** A running broker stops only at a quarter of the space without which it does not start. */
-    static Optional<String> diskWarning(long free, long minimum) {
+    static Optional<Problem> diskWarning(long free, long minimum) {
         return free >= minimum
                 ? Optional.empty()
-                : Optional.of("it could not restart: its storage directory has " + mebibytes(free)
-                        + " left, and storage.minimum-free is " + mebibytes(minimum) + "; free some disk space");
+                : Optional.of(new Problem(
+                        "it could not restart: its storage directory has " + mebibytes(free)
+                                + " left, and storage.minimum-free is " + mebibytes(minimum),
+                        "free some disk space"));
     }
 
     private static String mebibytes(long bytes) {

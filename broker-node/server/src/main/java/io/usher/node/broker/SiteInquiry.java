@@ -2,6 +2,7 @@ package io.usher.node.broker;
 
 import io.usher.core.model.broker.BrokerId;
 import io.usher.node.broker.config.ServerConfig;
+import io.usher.node.condition.Problem;
 import io.usher.node.config.Address;
 import io.usher.node.peer.JoinLink;
 import io.usher.node.peer.PeerFailureText;
@@ -114,12 +115,13 @@ public final class SiteInquiry {
     }
 
     /** Warnings about other sites with the same id, one for each. */
-    public List<String> otherSites() {
+    public List<Problem> otherSites() {
         return new TreeMap<>(otherSites)
                 .entrySet().stream()
-                        .map(other -> "another site " + config.siteId() + " runs at " + other.getKey()
-                                + ", of the brokers " + other.getValue() + ", and both acknowledge changes: stop one"
-                                + " of the two, or correct 'peers'")
+                        .map(other -> new Problem(
+                                "another site " + config.siteId() + " runs at " + other.getKey() + ", of the brokers "
+                                        + other.getValue() + ", and both acknowledge changes",
+                                "stop one" + " of the two, or correct 'peers'"))
                         .toList();
     }
 

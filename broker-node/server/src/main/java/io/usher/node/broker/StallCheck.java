@@ -2,6 +2,7 @@ package io.usher.node.broker;
 
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReplicatedBroker;
@@ -69,8 +70,9 @@ final class StallCheck {
     /** Without a primary, or with a disk that hangs, the status already shows the cause. */
     List<Condition> conditions(boolean knowsPrimary) {
         return isStalled() && knowsPrimary && disk.get() != DiskState.HANGING
-                ? List.of(ConditionType.BROKER_STALLED.of("it does not keep up with the primary, so its clients move to"
-                        + " other brokers; check its log, its disk and its connections to the others"))
+                ? List.of(ConditionType.BROKER_STALLED.of(new Problem(
+                        "it does not keep up with the primary, so its clients move to" + " other brokers",
+                        "check its log, its disk and its connections to the others")))
                 : List.of();
     }
 }

@@ -8,6 +8,7 @@ import io.usher.core.model.host.HostId;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.EndReason;
 import io.usher.core.model.session.Session;
+import io.usher.node.condition.Problem;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -75,7 +76,7 @@ public final class MissedArrivals {
     }
 
     /** Returns the warning for an operator; empty where users arrive. */
-    public Optional<String> warning() {
+    public Optional<Problem> warning() {
         LogTime since = new LogTime(Math.max(0, clock.millis() - RECENT.toMillis()));
         hosts.values().removeIf(missed -> !missed.latest().isAfter(since));
         List<String> missed = hosts.entrySet().stream()
@@ -87,8 +88,9 @@ public final class MissedArrivals {
             return Optional.empty();
         }
         String more = missed.size() > MAX_NAMED ? " and " + (missed.size() - MAX_NAMED) + " more" : "";
-        return Optional.of("the last " + MANY + " users or more did not connect to "
-                + String.join(", ", missed.subList(0, Math.min(missed.size(), MAX_NAMED))) + more
-                + ": check that clients reach the address in 'usher host get', and drain the host until they do");
+        return Optional.of(new Problem(
+                "the last " + MANY + " users or more did not connect to "
+                        + String.join(", ", missed.subList(0, Math.min(missed.size(), MAX_NAMED))) + more,
+                "check that clients reach the address in 'usher host get', and drain the host until they do"));
     }
 }

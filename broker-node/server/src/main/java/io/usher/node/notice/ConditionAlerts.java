@@ -10,6 +10,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +47,13 @@ public final class ConditionAlerts {
             return new Incident(conditions, raised, seen, next);
         }
 
+        /** A problem of a machine that no longer reports is unknown, not over. */
+        boolean concernsAny(Set<String> machines) {
+            return conditions.stream()
+                    .flatMap(listed -> listed.subjects().stream())
+                    .anyMatch(machines::contains);
+        }
+
         boolean isPausing(Instant now) {
             return retry.filter(now::isBefore).isPresent();
         }
@@ -61,6 +70,11 @@ public final class ConditionAlerts {
      * @param mayRaise whether this broker leads, and the site wants these notifications
      */
     public void update(List<ListedCondition> conditions, boolean mayRaise, Instant now) {
+        Set<String> silent = conditions.stream()
+                .filter(listed -> listed.type() == ConditionType.GATEWAY_DOWN
+                        || listed.type() == ConditionType.BROKER_UNREACHABLE)
+                .flatMap(listed -> listed.subjects().stream())
+                .collect(Collectors.toSet());
         for (ConditionType type : ConditionType.values()) {
             List<ListedCondition> present =
                     conditions.stream().filter(listed -> listed.type() == type).toList();
@@ -71,7 +85,8 @@ public final class ConditionAlerts {
                     type,
                     (same, incident) -> incident == null
                             ? null
-                            : next(incident, !present.isEmpty(), now).orElse(null));
+                            : next(incident, !present.isEmpty() || incident.concernsAny(silent), now)
+                                    .orElse(null));
         }
     }
 

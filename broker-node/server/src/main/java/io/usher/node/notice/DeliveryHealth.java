@@ -3,6 +3,7 @@ package io.usher.node.notice;
 import io.usher.node.api.NotificationMessages.Message;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.siteconfig.ConfigValues;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,8 +71,8 @@ public final class DeliveryHealth {
         return Stream.concat(ofDelivery.stream(), ofMailServer.stream())
                 .filter(failure -> failure.time().plus(KEPT).isAfter(clock.instant()))
                 .limit(1)
-                .map(failure ->
-                        ConditionType.NOTIFICATIONS_FAILING.of("it cannot deliver notifications: " + failure.problem()))
+                .map(failure -> ConditionType.NOTIFICATIONS_FAILING.of(
+                        new Problem("it cannot deliver notifications: " + failure.problem(), "")))
                 .toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.usher.node.primary;
 
 import io.usher.core.model.broker.BrokerId;
+import io.usher.node.process.NanoClock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

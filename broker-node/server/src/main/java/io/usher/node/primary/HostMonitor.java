@@ -12,6 +12,7 @@ import io.usher.node.primary.PingAnswer.RegisterAgain;
 import io.usher.node.primary.PingAnswer.Renewed;
 import io.usher.node.primary.PingAnswer.SilentFor;
 import io.usher.node.primary.SilenceRecord.Silent;
+import io.usher.node.process.NanoClock;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.PrimaryTerm;

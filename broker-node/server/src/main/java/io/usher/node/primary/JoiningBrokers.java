@@ -2,6 +2,7 @@ package io.usher.node.primary;
 
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.FeatureLevel;
+import io.usher.node.process.NanoClock;
 import io.usher.node.replication.Peer;
 import java.time.Duration;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.usher.core.model.LogTime;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.core.model.broker.BrokerProfile;
 import io.usher.core.state.BrokerView;
+import io.usher.node.process.NanoClock;
 import io.usher.node.replication.PrimaryTerm;
 import io.usher.node.replication.ReplicatedBroker;
 import java.time.Duration;

@@ -5,6 +5,7 @@ import io.usher.core.command.Command;
 import io.usher.core.command.ExpireLeases;
 import io.usher.core.model.LogTime;
 import io.usher.core.state.BrokerView;
+import io.usher.node.process.NanoClock;
 import io.usher.node.replication.Committed;
 import io.usher.node.replication.PrimaryTerm;
 import io.usher.node.replication.ReplicatedBroker;

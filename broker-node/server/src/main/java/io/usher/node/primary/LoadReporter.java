@@ -14,6 +14,7 @@ import io.usher.core.model.host.Load;
 import io.usher.core.model.session.Session;
 import io.usher.core.state.BrokerView;
 import io.usher.core.state.SeatCount;
+import io.usher.node.process.NanoClock;
 import io.usher.node.replication.PrimaryTerm;
 import io.usher.node.replication.ReplicatedBroker;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.usher.node.primary;
 
+import io.usher.node.process.NanoClock;
 import java.time.Duration;
 
 /**

@@ -4,6 +4,7 @@ import io.usher.core.command.MarkGatewayDown;
 import io.usher.core.model.LogTime;
 import io.usher.core.model.gateway.Gateway;
 import io.usher.core.state.BrokerView;
+import io.usher.node.process.NanoClock;
 import java.util.List;
 
 /** Finds the gateways that have stopped reporting, during one term of the primary. */

@@ -11,6 +11,7 @@ import io.usher.core.model.host.Host;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.model.pool.PoolId;
 import io.usher.core.state.BrokerView;
+import io.usher.node.process.NanoClock;
 import io.usher.node.replication.Committed;
 import io.usher.node.replication.PrimaryTerm;
 import io.usher.node.replication.ReplicatedBroker;

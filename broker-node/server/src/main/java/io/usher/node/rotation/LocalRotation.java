@@ -12,6 +12,7 @@ import io.usher.node.pki.RotationFiles;
 import io.usher.node.pki.RotationFiles.Fingerprints;
 import io.usher.node.pki.Succession;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.process.FailureWords;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReplicatedBroker;
@@ -156,7 +157,7 @@ public final class LocalRotation {
             }
             return new BrokerProgress(wanted, "");
         } catch (IOException e) {
-            return BrokerProgress.failed("cannot update " + directory.path() + ": " + e);
+            return BrokerProgress.failed("cannot update " + directory.path() + ": " + FailureWords.of(e));
         }
     }
 

@@ -206,7 +206,7 @@ class AccessRecordTest {
         log.show(record, 0, log.revision());
 
         assertThat(read(record, RecordReader::isCurrent)).isFalse();
-        assertThat(record.warning().orElseThrow()).contains("access record", "nearly full");
+        assertThat(record.warning().orElseThrow().toString()).contains("access record", "nearly full");
         room.set(Long.MAX_VALUE);
         assertThat(events(record)).hasSize(10);
         assertThat(record.warning()).isEmpty();
@@ -267,7 +267,7 @@ class AccessRecordTest {
         AccessRecord again = complete();
 
         assertThat(again.writer().flush()).isFalse();
-        assertThat(again.warning().orElseThrow()).contains("is damaged", "move its directory away");
+        assertThat(again.warning().orElseThrow().toString()).contains("is damaged", "move its directory away");
         assertThat(files("complete")).hasSize(5);
     }
 }

@@ -2,12 +2,16 @@ package io.usher.node.accessrecord;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.core.command.AdvanceRotation;
 import io.usher.core.command.Answer;
 import io.usher.core.command.ChallengeSignIn;
+import io.usher.core.command.CreatePool;
 import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.DeleteSignIn;
 import io.usher.core.command.EnrollSecondFactor;
 import io.usher.core.command.MarkHostLost;
+import io.usher.core.command.MoveHost;
+import io.usher.core.command.ProposeAuthorities;
 import io.usher.core.command.RecordLogon;
 import io.usher.core.command.RecordShadow;
 import io.usher.core.command.RecordSignInFailures;
@@ -18,11 +22,14 @@ import io.usher.core.command.ReportLogon;
 import io.usher.core.command.RequestActions;
 import io.usher.core.command.ResetSecondFactors;
 import io.usher.core.command.SignOutUser;
+import io.usher.core.command.StartRotation;
 import io.usher.core.command.UpdateSecuritySettings;
 import io.usher.core.command.VerifySecondFactor;
 import io.usher.core.model.AddressRange;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.RequestId;
+import io.usher.core.model.authority.NewAuthorities;
+import io.usher.core.model.authority.RotationPhase;
 import io.usher.core.model.factor.Credential;
 import io.usher.core.model.factor.FactorAttempt;
 import io.usher.core.model.factor.FactorKind;
@@ -34,6 +41,8 @@ import io.usher.core.model.host.ActionOrder;
 import io.usher.core.model.host.ActionTarget;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.ObservedState;
+import io.usher.core.model.pool.PoolId;
+import io.usher.core.model.pool.PoolSettings;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.SecuritySettings;
 import io.usher.core.model.security.ShadowOutcome;
@@ -43,6 +52,7 @@ import io.usher.core.model.security.SignInMethod;
 import io.usher.core.model.security.SignInSource;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.SessionId;
+import io.usher.core.state.Limits;
 import io.usher.node.signin.PortalReason;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -274,6 +284,55 @@ class DerivedEventsTest {
         log.commit(new RemoveHost(log.host().id()));
 
         assertThat(events()).containsExactly("SIGN_IN anna host-account", "SIGN_OUT anna host-gone");
+    }
+
+    @Test
+    void aSignInEndsWhenItsHostMoves() {
+        Optional<HostId> host = Optional.of(log.host().id());
+        log.commit(new CreatePool(new PoolId("lab"), "", PoolSettings.DEFAULTS));
+        log.commit(new CreateSignIn(
+                TOKEN,
+                new SignInClaims(
+                        new UserName("anna"), List.of(), SignInMethod.HOST_ACCOUNT, "", List.of(), List.of(), host)));
+        log.commit(new MarkHostLost(log.host().id(), log.host().incarnation(), Duration.ofMinutes(1)));
+        log.commit(new MoveHost(log.host().id(), new PoolId("lab")));
+
+        assertThat(events()).containsExactly("SIGN_IN anna host-account", "SIGN_OUT anna host-gone");
+    }
+
+    @Test
+    void aSignInByCertificateEndsWhenTheCaIsRotated() {
+        NewAuthorities authorities = new NewAuthorities("1a".repeat(32), "2b".repeat(32));
+        log.commit(new CreateSignIn(
+                TOKEN,
+                new SignInClaims(
+                        new UserName("anna"),
+                        List.of(),
+                        SignInMethod.CALLER,
+                        "",
+                        List.of("cn:anna"),
+                        List.of("3c".repeat(32)),
+                        Optional.empty())));
+        log.commit(new StartRotation());
+        log.commit(new ProposeAuthorities(authorities));
+        log.commit(new AdvanceRotation(authorities, RotationPhase.TRUST));
+        log.commit(new AdvanceRotation(authorities, RotationPhase.BROKERS));
+
+        assertThat(events()).last().isEqualTo("SIGN_OUT anna ca-rotated");
+    }
+
+    @Test
+    void aSignInThatMakesRoomIsSignedOutUnlessItHadExpired() {
+        log.commit(signIn("bert"));
+        log.elapse(Duration.ofDays(2));
+        for (int number = 0; number <= Limits.SIGN_INS_OF_USER; number++) {
+            log.commit(
+                    new CreateSignIn("%064x".formatted(number), signIn("anna").claims()));
+        }
+
+        assertThat(events())
+                .filteredOn(event -> event.startsWith("SIGN_OUT"))
+                .containsExactly("SIGN_OUT anna too-many-sign-ins");
     }
 
     @Test

@@ -5,11 +5,16 @@ import static io.usher.node.accessrecord.SampleLog.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.usher.core.command.Answer;
+import io.usher.core.command.CreateSignIn;
 import io.usher.core.command.RecordLogon;
 import io.usher.core.model.AddressRange;
 import io.usher.core.model.host.ObservedState;
+import io.usher.core.model.security.GroupName;
+import io.usher.core.model.security.SignInClaims;
+import io.usher.core.model.security.SignInMethod;
+import io.usher.core.model.security.UserName;
 import io.usher.node.accessrecord.RecordReader.EventPage;
-import io.usher.node.accessrecord.Totals.Grouping;
+import io.usher.node.accessrecord.RowKeys.Grouping;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -22,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,10 +50,32 @@ class RecordReaderTest {
         return new EventFilter(0, endTime, Set.of(), log.view().names(), user, resource, "", range);
     }
 
+    private RowKeys keys(Grouping grouping, ZoneId zone) {
+        return new RowKeys(
+                grouping,
+                log.view().names(),
+                zone,
+                log.view().security().knownGroups().all());
+    }
+
+    private void signIn(String user, String... groups) {
+        List<GroupName> names = Stream.of(groups).map(GroupName::new).toList();
+        log.commit(new CreateSignIn(
+                "%064x".formatted(log.revision()),
+                new SignInClaims(
+                        new UserName(user),
+                        names,
+                        SignInMethod.DIRECTORY,
+                        "",
+                        List.of(),
+                        List.of(),
+                        Optional.empty())));
+    }
+
     private List<String> totals(EventFilter filter, Grouping grouping, String zone) {
         return query(reader -> {
-            Totals totals = new Totals(grouping, filter.names(), ZoneId.of(zone), Optional.empty(), 100);
-            reader.count(filter, totals, soon());
+            Totals totals = new Totals(keys(grouping, ZoneId.of(zone)), filter, Optional.empty(), 100);
+            reader.count(totals, soon());
             return totals.rows().stream()
                     .map(row -> row.key() + " users=" + row.users() + " launches=" + row.count(AccessKind.LAUNCH)
                             + " refused=" + row.count(AccessKind.LAUNCH_REFUSED) + " " + row.connected())
@@ -123,6 +151,38 @@ class RecordReaderTest {
     }
 
     @Test
+    void aUserCountsOnlyAfterOpeningSomethingAndForEachGroup() {
+        signIn("Anna", "staff", "sales");
+        signIn("dora", "staff");
+        twoUsersWork();
+
+        assertThat(totals(EventFilter.ALL, Grouping.DAY, "UTC"))
+                .containsExactly("2026-03-01 users=2 launches=3 refused=1 PT14H30M");
+        assertThat(totals(EventFilter.ALL, Grouping.GROUP, "UTC"))
+                .containsExactly(
+                        " users=1 launches=1 refused=1 PT11H30M",
+                        "sales users=1 launches=2 refused=0 PT3H",
+                        "staff users=1 launches=2 refused=0 PT3H");
+    }
+
+    @Test
+    void anApplicationThatFailsToStartLeavesTheHoursToWhatRuns() {
+        log.installHelper();
+        log.connect("anna", "writer", "192.0.2.1");
+        log.elapse(Duration.ofHours(1));
+        log.fail("anna", log.connect("anna", "sheet", "192.0.2.1"), "sheet");
+        log.elapse(Duration.ofHours(2));
+        log.refuse("carl");
+
+        assertThat(totals(EventFilter.ALL, Grouping.RESOURCE, "UTC"))
+                .contains("sheet users=1 launches=1 refused=0 PT0S", "writer users=1 launches=1 refused=0 PT3H");
+        assertThat(totals(hours(2, 3, ""), Grouping.RESOURCE, "UTC"))
+                .containsExactly("writer users=1 launches=0 refused=0 PT1H");
+        assertThat(totals(filter(Long.MAX_VALUE, "", "writer", ""), Grouping.DAY, "UTC"))
+                .containsExactly("2026-03-01 users=1 launches=1 refused=0 PT3H");
+    }
+
+    @Test
     void aConnectionEndsWithThePeriodAndWithEventsThatTheFilterHides() {
         twoUsersWork();
         long halfAnHour = SampleLog.START.plus(Duration.ofMinutes(30)).toEpochMilli();
@@ -179,10 +239,10 @@ class RecordReaderTest {
         for (String user : "e d c b a e d c b a c".split(" ", -1)) {
             log.refuse(user);
         }
-        Totals totals = new Totals(Grouping.USER, log.view().names(), ZoneOffset.UTC, Optional.of("a"), 2);
+        Totals totals = new Totals(keys(Grouping.USER, ZoneOffset.UTC), EventFilter.ALL, Optional.of("a"), 2);
 
         query(reader -> {
-            reader.count(EventFilter.ALL, totals, soon());
+            reader.count(totals, soon());
             return totals;
         });
 

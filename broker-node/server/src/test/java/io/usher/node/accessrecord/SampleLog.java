@@ -19,6 +19,7 @@ import io.usher.core.model.broker.FeatureLevel;
 import io.usher.core.model.broker.SiteId;
 import io.usher.core.model.broker.SiteSettings;
 import io.usher.core.model.host.Host;
+import io.usher.core.model.host.HostCapabilities;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.host.HostSettings;
 import io.usher.core.model.host.InventoryEntry;
@@ -31,6 +32,8 @@ import io.usher.core.model.resource.ResourceSettings;
 import io.usher.core.model.resource.ResourceState;
 import io.usher.core.model.security.UserName;
 import io.usher.core.model.session.ClientInfo;
+import io.usher.core.model.session.FailedLaunch;
+import io.usher.core.model.session.Fence;
 import io.usher.core.model.session.Session;
 import io.usher.core.state.BrokerView;
 import io.usher.node.replication.Deadline;
@@ -40,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -102,11 +106,33 @@ final class SampleLog {
     }
 
     /** Two events: the launch and the connection. */
-    void connect(String user, String resource, String address) {
+    Fence connect(String user, String resource, String address) {
         Answer.Granted granted =
                 (Answer.Granted) commit(launch(user, resource, address)).reply();
         commit(new RedeemTicket(
                 granted.host(), granted.incarnation(), ++epoch, granted.session(), granted.fence(), false));
+        return granted.fence();
+    }
+
+    void installHelper() {
+        HostCapabilities helper = new HostCapabilities(false, true, Optional.empty(), Optional.empty(), false, false);
+        commit(new RegisterHost(
+                host().id(), host().pool(), "agent", "h1:3389", HostSettings.DEFAULTS, 0, helper, Optional.empty()));
+    }
+
+    /** The host reports that an application has not started in the only session. */
+    void fail(String user, Fence launch, String resource) {
+        FailedLaunch failure =
+                new FailedLaunch(launch, new ResourceId(resource), OptionalInt.of(127), "", Optional.empty());
+        InventoryEntry entry = new InventoryEntry(
+                user,
+                view().sessions().stream().map(Session::id).findFirst(),
+                new UserName(user),
+                ObservedState.ACTIVE,
+                false,
+                Optional.empty(),
+                Optional.of(failure));
+        commit(new ReportInventory(host().id(), host().incarnation(), ++epoch, LogPosition.NONE, List.of(entry)));
     }
 
     /** The host reports the sessions of these users, and no others. */

@@ -33,6 +33,7 @@ import io.usher.node.api.agent.AgentNotices;
 import io.usher.node.api.agent.FailureCauses;
 import io.usher.node.api.agent.HostHealthGrpc;
 import io.usher.node.api.agent.LocalAgents;
+import io.usher.node.api.audit.AuditGrpc;
 import io.usher.node.api.call.ApiSettings;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Headers;

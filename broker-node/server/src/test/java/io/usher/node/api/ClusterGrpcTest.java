@@ -18,6 +18,7 @@ import io.usher.node.api.membership.BrokerFacts;
 import io.usher.node.api.membership.LocalReplica;
 import io.usher.node.api.membership.OtherBrokers;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.FeedLimits;
 import io.usher.node.replication.Deadline;
@@ -201,8 +202,8 @@ class ClusterGrpcTest {
     @Test
     void listsTheConditionsOfGatewaysAndBrokersOnceEachAndTheWorstFirst() {
         others.answers("b1", BrokerStatus.Role.ROLE_PRIMARY, 4, "b1", 110);
-        List<SiteCondition> down =
-                List.of(ConditionMessages.toProto(ConditionType.DIRECTORY_UNAVAILABLE.of("no directory; start it")));
+        List<SiteCondition> down = List.of(ConditionMessages.toProto(
+                ConditionType.DIRECTORY_UNAVAILABLE.of(new Problem("no directory", "start it"))));
         calls.gatewayConditions().report("gateways/g1", down);
         calls.gatewayConditions().report("gateways/g2", down);
 
@@ -225,7 +226,8 @@ class ClusterGrpcTest {
         others.answers("b3", BrokerStatus.Role.ROLE_SECONDARY, 4, "b1", 90);
         assertThat(status().getWarningsList()).noneMatch(text -> text.contains("cannot lose"));
 
-        SiteCondition hanging = ConditionMessages.toProto(ConditionType.DISK_HANGING.of("brokers/b3", "it hangs"));
+        SiteCondition hanging =
+                ConditionMessages.toProto(ConditionType.DISK_HANGING.of("brokers/b3", new Problem("it hangs", "")));
         others.answers.compute(
                 "b3", (id, b3) -> b3.toBuilder().addConditions(hanging).build());
 
@@ -257,7 +259,7 @@ class ClusterGrpcTest {
                     OptionalLong.of(50),
                     List.of(b1),
                     new DiskSpace(1_000, 2_000),
-                    List.of(ConditionType.DISK_SPACE.of("mind the disk")));
+                    List.of(ConditionType.DISK_SPACE.of(new Problem("mind the disk", ""))));
         }
 
         @Override

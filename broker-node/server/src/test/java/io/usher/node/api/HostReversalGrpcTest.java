@@ -66,7 +66,7 @@ class HostReversalGrpcTest {
         String other = describe("h2", "another host");
         restart("h1");
 
-        assertThat(Errors.of(() -> revert(first)).message()).contains("a later change has set description");
+        assertThat(Errors.of(() -> revert(first)).message()).contains("a later change has set 'Description'");
         revert(second);
         revert(other);
         assertThat(host("h1").getDescription()).isEqualTo("first");

@@ -43,8 +43,8 @@ class LimitsGrpcTest {
         assertThat(error.code()).isEqualTo(Code.RESOURCE_EXHAUSTED);
         assertThat(error.reason()).isEqualTo("RESOURCE_LIMIT_REACHED");
         assertThat(error.message())
-                .isEqualTo("1 users are using resource desk, and the limit is 1; try again later"
-                        + " [RESOURCE_LIMIT_REACHED]");
+                .isEqualTo(
+                        "resource desk has 1 user, and the limit is 1; try again later" + " [RESOURCE_LIMIT_REACHED]");
         assertThat(error.retry()).isPresent();
         Decision decision = api.decisions()
                 .explainDecision(ExplainDecisionRequest.newBuilder()

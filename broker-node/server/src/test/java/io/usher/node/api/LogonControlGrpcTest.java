@@ -58,7 +58,7 @@ class LogonControlGrpcTest {
         assertThat(error.code()).isEqualTo(Code.FAILED_PRECONDITION);
         assertThat(error.reason()).isEqualTo("TOO_FEW_OPEN_HOSTS");
         assertThat(error.message())
-                .isEqualTo("this would leave 1 hosts open in pool office; the minimum is 2; open another one first,"
+                .isEqualTo("this would leave 1 host open in pool office; the minimum is 2; open another one first,"
                         + " or allow it [TOO_FEW_OPEN_HOSTS]");
         assertThat(control("h2", LogonControl.LOGON_CONTROL_DISABLED, true).getLogonControl())
                 .isEqualTo(LogonControl.LOGON_CONTROL_DISABLED);

@@ -48,17 +48,17 @@ class ScalingGrpcTest {
         assertThat(Errors.of(() ->
                                 update(Pool.newBuilder().setAutoscaleMinHosts(6).setAutoscaleMaxHosts(5)))
                         .fields())
-                .containsExactly("pool.autoscale_max_hosts");
+                .containsExactly("pool.autoscale_min_hosts");
         assertThat(Errors.of(() -> update(Pool.newBuilder()
                                 .setAutoscaleMaxHosts(5)
                                 .setScaleUpPercent(30)
                                 .setScaleDownPercent(30)))
                         .fields())
-                .containsExactly("pool.autoscale_max_hosts");
+                .containsExactly("pool.scale_down_percent");
         assertThat(Errors.of(() -> update(
                                 Pool.newBuilder().setAutoscaleMaxHosts(5).setScaleHoldTime(Durations.fromDays(8))))
                         .fields())
-                .containsExactly("pool.autoscale_max_hosts");
+                .containsExactly("pool.scale_hold_time");
     }
 
     private List<ScalingAdvice> list(String pool) {

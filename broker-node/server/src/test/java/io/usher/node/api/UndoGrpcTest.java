@@ -23,7 +23,7 @@ class UndoGrpcTest {
         long created = change("CreatePool", "pool_id: 'lab'");
         long first = updatePool("lab", "description: 'first'");
         long second = updatePool("lab", "description: 'second'");
-        assertThat(Errors.of(() -> undo(first)).message()).contains("a later change has set description");
+        assertThat(Errors.of(() -> undo(first)).message()).contains("a later change has set 'Description'");
 
         undo(second);
         assertThat(Errors.of(() -> undo(created)).reason()).isEqualTo("NOT_REVERTIBLE");
@@ -79,7 +79,7 @@ class UndoGrpcTest {
         long anna = change("CreateBinding", "binding { host: 'hosts/h1' pool: 'pools/office' user: 'anna' }");
         long released = change("DeleteBinding", "name: 'bindings/h1'");
         long ben = change("CreateBinding", "binding { host: 'hosts/h1' pool: 'pools/office' user: 'ben' }");
-        assertThat(Errors.of(() -> undo(anna)).message()).contains("a later change has set owner");
+        assertThat(Errors.of(() -> undo(anna)).message()).contains("a later change has set 'Owner'");
 
         undo(ben);
         undo(released);

@@ -2,6 +2,7 @@ package io.usher.node.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.usher.node.condition.Problem;
 import org.junit.jupiter.api.Test;
 
 class OwnReplicaTest {
@@ -10,7 +11,7 @@ class OwnReplicaTest {
 
     @Test
     void warnsOfADiskThatIsTooFullToStartAgain() {
-        assertThat(OwnReplica.diskWarning(MINIMUM - 1, MINIMUM))
+        assertThat(OwnReplica.diskWarning(MINIMUM - 1, MINIMUM).map(Problem::toString))
                 .contains("it could not restart: its storage directory has 511 MiB left, and storage.minimum-free is"
                         + " 512 MiB; free some disk space");
         assertThat(OwnReplica.diskWarning(MINIMUM, MINIMUM)).isEmpty();

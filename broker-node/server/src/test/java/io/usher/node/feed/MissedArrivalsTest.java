@@ -37,7 +37,7 @@ class MissedArrivalsTest {
 
         miss(MissedArrivals.MANY);
 
-        assertThat(arrivals.warning().orElseThrow()).contains("did not connect to h1:", "'usher host get'");
+        assertThat(arrivals.warning().orElseThrow().toString()).contains("did not connect to h1;", "'usher host get'");
     }
 
     @Test

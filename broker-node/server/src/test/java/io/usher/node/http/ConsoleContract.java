@@ -10,7 +10,10 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.usher.node.web.ConsoleFiles;
+import io.usher.node.wire.EnumWords;
+import io.usher.node.wire.Reports;
 import io.usher.node.wire.SettingKey;
+import io.usher.proto.v1.ListAccessTotalsRequest.Grouping;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -57,10 +60,72 @@ final class ConsoleContract {
         String messages =
                 messages().values().stream().map(ConsoleContract::entry).collect(joining());
         return script(
-                requests,
-                roles,
-                messages,
-                messages().values().stream().map(ConsoleContract::settings).collect(joining()));
+                        requests,
+                        roles,
+                        messages,
+                        messages().values().stream()
+                                .map(ConsoleContract::settings)
+                                .collect(joining()))
+                + reports();
+    }
+
+    private static String reports() {
+        String kinds = Reports.KINDS.entrySet().stream()
+                .map(report -> entry(
+                        report.getKey(),
+                        "[",
+                        report.getValue().stream()
+                                .map(kind -> quoted(kind.name()))
+                                .toList(),
+                        "]"))
+                .collect(joining());
+        String tables = Stream.of(Grouping.values())
+                .filter(grouping -> grouping != Grouping.UNRECOGNIZED && grouping.getNumber() > 0)
+                .map(grouping -> entry(
+                        EnumWords.of(grouping),
+                        "[",
+                        Reports.table(grouping).stream()
+                                .map(figure -> column(figure.head(), figure.field()))
+                                .toList(),
+                        "]"))
+                .collect(joining());
+        String csv = entry(
+                        "events",
+                        "[",
+                        Reports.EVENTS.stream()
+                                .map(field -> column(field.name(), field))
+                                .toList(),
+                        "]")
+                + entry(
+                        "totals",
+                        "[",
+                        Reports.TOTALS.stream()
+                                .map(figure -> column(figure.field().name(), figure.field()))
+                                .toList(),
+                        "]");
+        return """
+
+                // The kinds of events in each report.
+                export const REPORT_KINDS = {
+                %s};
+
+                // The columns of each table of totals, after the key: head, field and unit.
+                export const TOTAL_COLUMNS = {
+                %s};
+
+                // The same for CSV.
+                export const CSV_COLUMNS = {
+                %s};
+                """.formatted(kinds, tables, csv);
+    }
+
+    private static String column(String head, Reports.Field field) {
+        return Stream.of(
+                        head,
+                        field.source().getJsonName(),
+                        EnumWords.ofConstant(field.unit().name()))
+                .map(ConsoleContract::quoted)
+                .collect(joining(", ", "[", "]"));
     }
 
     private static String settings(Descriptor message) {

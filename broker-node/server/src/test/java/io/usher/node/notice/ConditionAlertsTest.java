@@ -8,6 +8,7 @@ import io.usher.node.api.NotificationMessages;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
 import io.usher.node.condition.ListedCondition;
+import io.usher.node.condition.Problem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class ConditionAlertsTest {
     private static final ListedCondition DIRECTORY =
-            listed(ConditionType.DIRECTORY_UNAVAILABLE, "no directory; start it");
+            listed(ConditionType.DIRECTORY_UNAVAILABLE, "gateways/g1", new Problem("no directory", "start it"));
 
     private final List<String> sent = new ArrayList<>();
     private Optional<String> failure = Optional.empty();
@@ -39,6 +40,16 @@ class ConditionAlertsTest {
                 .containsExactly(
                         "30 Problem in site bremen: no directory; start it",
                         "450 Resolved in site bremen: no directory");
+    }
+
+    @Test
+    void aProblemIsNotResolvedWhileTheGatewayThatReportedItIsDown() {
+        run(60, true, DIRECTORY);
+        run(200, false, listed(ConditionType.GATEWAY_DOWN, "gateways/g1", new Problem("down", "")));
+        assertThat(sent).hasSize(1);
+
+        run(70, true, listed(ConditionType.GATEWAY_DOWN, "gateways/g2", new Problem("down", "")));
+        assertThat(sent).contains("310 Resolved in site bremen: no directory");
     }
 
     @Test
@@ -81,6 +92,10 @@ class ConditionAlertsTest {
     }
 
     private static ListedCondition listed(ConditionType type, String text) {
-        return new ListedCondition(type.of(text), List.of(Condition.SITE), text, Instant.EPOCH);
+        return listed(type, Condition.SITE, new Problem(text, ""));
+    }
+
+    private static ListedCondition listed(ConditionType type, String subject, Problem problem) {
+        return new ListedCondition(type.of(subject, problem), List.of(subject), "", Instant.EPOCH);
     }
 }

@@ -27,7 +27,7 @@ class PeerFailureTextTest {
     @Test
     void saysWhatTheSystemSaysOfAConnection() {
         assertThat(why(new ConnectException("Connection refused: /127.0.0.1:7402")))
-                .isEqualTo("cannot be reached: Connection refused: /127.0.0.1:7402");
+                .isEqualTo("cannot be reached: Connection refused at 127.0.0.1:7402");
     }
 
     @Test

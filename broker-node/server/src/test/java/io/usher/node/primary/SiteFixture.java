@@ -22,6 +22,7 @@ import io.usher.core.model.session.ClientInfo;
 import io.usher.core.state.BrokerView;
 import io.usher.node.feed.EventFeed;
 import io.usher.node.feed.FeedLimits;
+import io.usher.node.process.NanoClock;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.LocalReplicatedBroker;
@@ -32,16 +33,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /** A site with a pool and a desktop, whose one broker leads, and a clock that stands still until told. */
-final class SiteFixture {
+public final class SiteFixture {
 
     /** Lease 8 s, lost after 12 s. */
-    static final SiteSettings SETTINGS = SiteSettings.DEFAULTS;
+    public static final SiteSettings SETTINGS = SiteSettings.DEFAULTS;
 
-    final LocalReplicatedBroker broker = new LocalReplicatedBroker(new EventFeed(FeedLimits.DEFAULTS, Runnable::run));
-    final LocalTerm term = new LocalTerm(broker);
+    public final LocalReplicatedBroker broker =
+            new LocalReplicatedBroker(new EventFeed(FeedLimits.DEFAULTS, Runnable::run));
+    public final LocalTerm term = new LocalTerm(broker);
     private final AtomicLong nanos = new AtomicLong(-Duration.ofHours(1).toNanos());
 
-    SiteFixture() {
+    public SiteFixture() {
         broker.apply(new FoundSite(new SiteId("test"), "", SETTINGS, FeatureLevel.highest()));
         broker.apply(new CreatePool(new PoolId("office"), "", PoolSettings.DEFAULTS));
         broker.apply(new CreateResource(
@@ -50,12 +52,12 @@ final class SiteFixture {
                 new ResourceSettings("", ResourceState.ENABLED, "", List.of(new PoolId("office")), "")));
     }
 
-    NanoClock clock() {
+    public NanoClock clock() {
         return nanos::get;
     }
 
     /** What a broker knows that has seen primaries without a break for long. */
-    static OutageWatch noOutage() {
+    public static OutageWatch noOutage() {
         AtomicLong nanos = new AtomicLong();
         OutageWatch watch = new OutageWatch(nanos::get);
         watch.saw(true);
@@ -66,41 +68,41 @@ final class SiteFixture {
         return watch;
     }
 
-    void elapse(Duration time) {
+    public void elapse(Duration time) {
         nanos.addAndGet(time.toNanos());
         broker.elapse(time);
     }
 
-    Host register(String host) {
+    public Host register(String host) {
         return register(host, "instance");
     }
 
-    Host register(String host, String instance) {
+    public Host register(String host, String instance) {
         broker.apply(new RegisterHost(
                 new HostId(host), new PoolId("office"), instance, host + ":3389", HostSettings.DEFAULTS));
         return host(host);
     }
 
-    void assign(String user) {
+    public void assign(String user) {
         broker.apply(new AssignSession(new UserName(user), new ResourceId("desk"), ClientInfo.UNKNOWN));
     }
 
-    Host host(String id) {
+    public Host host(String id) {
         return look(view -> view.host(new HostId(id)).orElseThrow());
     }
 
-    <T> T look(Function<BrokerView, T> query) {
+    public <T> T look(Function<BrokerView, T> query) {
         return broker.read(Freshness.STALE, Deadline.after(Duration.ofSeconds(1)), query)
                 .toCompletableFuture()
                 .join()
                 .value();
     }
 
-    static HostPing ping(Host host) {
+    public static HostPing ping(Host host) {
         return ping(host, 0, 0);
     }
 
-    static HostPing ping(Host host, int cpuPermille, long memoryUsed) {
+    public static HostPing ping(Host host, int cpuPermille, long memoryUsed) {
         return new HostPing(host.id(), host.incarnation(), cpuPermille, memoryUsed, memoryUsed == 0 ? 0 : 1_000_000);
     }
 }

@@ -27,6 +27,7 @@ import io.usher.node.config.Address;
 import io.usher.node.config.option.ConfigurationException;
 import io.usher.node.offline.OfflineBackups;
 import io.usher.node.telemetry.LogThreshold;
+import io.usher.node.wire.Plural;
 import io.usher.proto.v1.Backup;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -218,9 +219,8 @@ public final class BackupCommand extends CommandGroup {
                     .getOut()
                     .println("broker " + config.brokerId() + " of site " + begun.getSiteId()
                             + " will start at revision "
-                            + begun.getRevision() + " with " + begun.getHosts() + " hosts and "
-                            + begun.getSessions()
-                            + " sessions of " + Wording.time(begun.getTime())
+                            + begun.getRevision() + " with " + Plural.of(begun.getHosts(), "host") + " and "
+                            + Plural.of(begun.getSessions(), "session") + " of " + Wording.time(begun.getTime())
                             + "; start it with 'systemctl start usher-broker' or 'usher server'");
             if (config.joinPeer().isPresent()) {
                 spec().commandLine()

@@ -6,6 +6,7 @@ import io.usher.node.cli.CommandFailedException;
 import io.usher.node.cli.ExitCode;
 import io.usher.node.offline.SiteRecovery;
 import io.usher.node.telemetry.LogThreshold;
+import io.usher.node.wire.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.temporal.ChronoUnit;
@@ -90,7 +91,7 @@ public final class RecoverCommand extends RunCommand<ServerConfig> {
                 "committed    " + left.committedIndex() + " for certain; the " + left.openEntries()
                         + " above may have been acknowledged, and are kept",
                 "last command " + left.lastTime().truncatedTo(ChronoUnit.SECONDS),
-                "holds        " + left.hosts() + " hosts, " + left.sessions() + " live sessions",
+                "holds        " + Plural.of(left.hosts(), "host") + ", " + Plural.of(left.sessions(), "live session"),
                 "nothing was changed");
     }
 
@@ -107,8 +108,8 @@ public final class RecoverCommand extends RunCommand<ServerConfig> {
     private void begun(ServerConfig config, SiteRecovery.Begun begun) {
         print(
                 "site " + begun.site() + " restarts with broker " + config.brokerId() + " alone, at revision "
-                        + begun.revision() + ", with " + begun.hosts() + " hosts and " + begun.sessions()
-                        + " live sessions",
+                        + begun.revision() + ", with " + Plural.of(begun.hosts(), "host") + " and "
+                        + Plural.of(begun.sessions(), "live session"),
                 "CHANGES THAT ONLY THE OTHER BROKERS HAVE ARE LOST. Keep those brokers stopped: the site refuses"
                         + " their logs and tickets",
                 "the old content of the directory is in " + begun.before(),

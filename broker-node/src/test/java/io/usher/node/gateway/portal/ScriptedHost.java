@@ -27,6 +27,7 @@ import io.usher.node.rdp.Admission;
 import io.usher.node.rdp.ConnectionListener;
 import io.usher.node.rdp.ListenerSettings;
 import io.usher.node.rdp.RdpListener;
+import io.usher.node.rdp.Reason;
 import io.usher.node.wire.BrokerConnections;
 import io.usher.node.wire.BrokerSecurity;
 import io.vertx.core.Vertx;
@@ -124,7 +125,7 @@ final class ScriptedHost implements AutoCloseable {
                         .admit(token, client)
                         .thenApply(entry -> entry instanceof Entry.Granted granted
                                 ? logOn(granted)
-                                : new Admission.Refused(entry.toString())));
+                                : new Admission.Refused(new Reason.Other(entry.toString()))));
     }
 
     private Admission logOn(Entry.Granted entry) {

@@ -21,6 +21,7 @@ import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.LogoutRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.Prompt;
+import io.usher.node.condition.Problem;
 import io.usher.node.tls.TrustSource;
 import java.io.IOException;
 import java.net.ProxySelector;
@@ -148,10 +149,11 @@ public final class OidcClient {
     }
 
     /** Returns what leaves the site less protected, each with its remedy. */
-    public List<String> weaknesses() {
+    public List<Problem> weaknesses() {
         return lacksRefreshTokens
-                ? List.of("the identity provider issues no refresh token, so a disabled account stays signed in;"
-                        + " allow refresh tokens for the portal's client there")
+                ? List.of(new Problem(
+                        "the identity provider issues no refresh token, so a disabled account stays signed in",
+                        "allow refresh tokens for the portal's client there"))
                 : List.of();
     }
 

@@ -14,6 +14,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
+import io.usher.node.process.FailureWords;
 import io.usher.node.tls.TrustSource;
 import io.usher.node.web.OutboundHttp;
 import io.usher.node.wire.HostNames;
@@ -160,7 +161,7 @@ final class Provider {
         } catch (OutboundHttp.ProxyException e) {
             throw new IOException(uri + " cannot be reached: " + e.getMessage(), e);
         } catch (IOException e) {
-            throw new IOException(uri + " cannot be reached: " + e, e);
+            throw new IOException(uri + " cannot be reached: " + FailureWords.of(e), e);
         }
         if (response.isCut()) {
             throw new IOException(uri + " returned more than " + MAX_BYTES + " bytes");

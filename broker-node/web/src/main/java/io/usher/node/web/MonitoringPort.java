@@ -3,6 +3,7 @@ package io.usher.node.web;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.ExpositionFormats;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -15,13 +16,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP endpoint for monitoring: /metrics for Prometheus, /livez while the process runs, /readyz while the broker
- * knows a primary and lets clients in. Thread-safe.
+ * The HTTP endpoint for monitoring: /metrics for Prometheus, /livez while the process runs, /readyz while it can serve
+ * users. Thread-safe.
  */
 public final class MonitoringPort implements AutoCloseable {
 
@@ -40,10 +42,16 @@ public final class MonitoringPort implements AutoCloseable {
     private final ExpositionFormats formats = ExpositionFormats.init();
     private final WebServer server;
 
-    /** The endpoints and what they report. */
-    public record Sources(PrometheusRegistry metrics, BooleanSupplier isReady) {}
+    /**
+     * What the endpoints report.
+     *
+     * @param obstacle why the process is not ready; empty if it is
+     */
+    public record Sources(PrometheusRegistry metrics, Supplier<CompletionStage<Optional<String>>> obstacle) {}
 
     private record Page(int status, String type, String content) {
+        static final Page OK = text(HttpURLConnection.HTTP_OK, "ok");
+
         static Page text(int status, String text) {
             return new Page(status, TEXT, text + "\n");
         }
@@ -102,22 +110,17 @@ public final class MonitoringPort implements AutoCloseable {
                     .send(request);
         } else if ("/metrics".equals(request.path())) {
             scrape(vertx, request);
+        } else if ("/readyz".equals(request.path())) {
+            Future.fromCompletionStage(sources.obstacle().get(), vertx.getOrCreateContext())
+                    .map(obstacle -> obstacle.map(text -> Page.text(HttpURLConnection.HTTP_UNAVAILABLE, text))
+                            .orElse(Page.OK))
+                    .onSuccess(page -> page.send(request));
+        } else if ("/livez".equals(request.path())) {
+            Page.OK.send(request);
         } else {
-            health(String.valueOf(request.path())).send(request);
+            Page.text(HttpURLConnection.HTTP_NOT_FOUND, "expected /metrics, /livez or /readyz")
+                    .send(request);
         }
-    }
-
-    private Page health(String path) {
-        return switch (path) {
-            case "/livez" -> Page.text(HttpURLConnection.HTTP_OK, "ok");
-            case "/readyz" ->
-                sources.isReady().getAsBoolean()
-                        ? Page.text(HttpURLConnection.HTTP_OK, "ok")
-                        : Page.text(
-                                HttpURLConnection.HTTP_UNAVAILABLE,
-                                "this broker cannot assign sessions: it is disabled, or there is no primary");
-            default -> Page.text(HttpURLConnection.HTTP_NOT_FOUND, "expected /metrics, /livez or /readyz");
-        };
     }
 
     /** Collectors may block, so they run on the worker thread while the event loop answers health checks. */

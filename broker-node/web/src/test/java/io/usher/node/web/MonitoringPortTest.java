@@ -37,7 +37,9 @@ class MonitoringPortTest {
 
     private final AtomicBoolean isReady = new AtomicBoolean(true);
 
-    private final Sources sources = new Sources(new PrometheusRegistry(), isReady::get);
+    private final Sources sources = new Sources(
+            new PrometheusRegistry(),
+            () -> CompletableFuture.completedStage(Optional.of("no primary").filter(text -> !isReady.get())));
 
     private final InetSocketAddress anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 

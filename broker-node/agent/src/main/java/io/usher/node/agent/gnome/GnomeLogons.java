@@ -12,6 +12,7 @@ import io.usher.node.agent.session.BoundedCommand;
 import io.usher.node.agent.session.SessionSourceException;
 import io.usher.node.process.BootClock;
 import io.usher.node.process.DaemonThreads;
+import io.usher.node.process.FailureWords;
 import io.usher.node.rdp.server.LogonAnswer;
 import io.usher.node.rdp.server.LogonAnswer.Refusal;
 import io.usher.node.rdp.server.LogonRequest;
@@ -159,7 +160,7 @@ public final class GnomeLogons {
         try {
             return starter.start(owner(ticket, request), request);
         } catch (IOException e) {
-            throw LogonFailure.noDesktop(e.toString(), false);
+            throw LogonFailure.noDesktop(FailureWords.of(e), false);
         }
     }
 

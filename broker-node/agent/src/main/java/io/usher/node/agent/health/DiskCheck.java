@@ -1,6 +1,7 @@
 package io.usher.node.agent.health;
 
 import io.usher.node.agent.session.MountTable;
+import io.usher.node.process.FailureWords;
 import io.usher.proto.v1.HealthProblem.Cause;
 import java.io.File;
 import java.io.IOException;
@@ -36,7 +37,7 @@ final class DiskCheck {
                             Cause.CAUSE_NOT_MOUNTED, mount.point() + " is not mounted, because its automount fails"))
                     .orElse(probed);
         } catch (IOException e) {
-            return failed("cannot read the list of mounts: " + e);
+            return failed("cannot read the list of mounts: " + FailureWords.of(e));
         }
     }
 

@@ -2,6 +2,7 @@ package io.usher.node.agent.health;
 
 import io.usher.node.agent.session.MountTable;
 import io.usher.node.agent.session.MountTable.Mount;
+import io.usher.node.process.FailureWords;
 import io.usher.proto.v1.HealthProblem.Cause;
 import io.usher.proto.v1.HealthReport;
 import io.usher.proto.v1.HomeLocation;
@@ -41,7 +42,7 @@ record MountCheck(Path root, List<Path> directories) {
                             CheckResult.failed(Cause.CAUSE_NOT_MOUNTED, detail).with(homes.findings()))
                     .orElse(homes);
         } catch (IOException e) {
-            return CheckResult.failed(Cause.CAUSE_DISK, "cannot tell what should be mounted: " + e);
+            return CheckResult.failed(Cause.CAUSE_DISK, "cannot tell what should be mounted: " + FailureWords.of(e));
         }
     }
 

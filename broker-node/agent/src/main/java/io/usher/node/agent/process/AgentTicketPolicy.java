@@ -10,6 +10,7 @@ import io.usher.node.agent.shadow.Shadows;
 import io.usher.node.process.DaemonThreads;
 import io.usher.node.rdp.Admission;
 import io.usher.node.rdp.ConnectionListener;
+import io.usher.node.rdp.Reason;
 import io.usher.node.rdp.TicketPolicy;
 import io.usher.node.ticket.Ticket;
 import io.usher.node.ticket.TicketCodec;
@@ -66,7 +67,7 @@ record AgentTicketPolicy(Agent agent, Optional<Shadows> shadows, ServerVerifier 
                             session, GnomeFiles.RDP_SOCKET, Optional.of(logons.expect(ticket)), visitor))
                     .orElseGet(() -> new Admission.Admitted(session, visitor));
         }
-        return new Admission.Refused(((Entry.Denied) entry).reason());
+        return new Admission.Refused(new Reason.Other(((Entry.Denied) entry).reason()));
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.usher.node.rdp.AcceptedClients;
 import io.usher.node.rdp.Admission;
 import io.usher.node.rdp.ListenerSettings;
 import io.usher.node.rdp.RdpListener;
+import io.usher.node.rdp.Reason;
 import io.usher.node.rdp.SimulatedSessionHost;
 import io.usher.node.ticket.Fingerprint;
 import io.usher.node.ticket.TicketCodec;
@@ -196,7 +197,7 @@ public final class SimulatedHosts implements AutoCloseable {
             if (entry instanceof Entry.Granted granted) {
                 return new Admission.Admitted(granted.session().toString(), wasAnswered -> left(token, granted));
             }
-            return new Admission.Refused(((Entry.Denied) entry).reason());
+            return new Admission.Refused(new Reason.Other(((Entry.Denied) entry).reason()));
         });
     }
 

@@ -5,6 +5,7 @@ import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.agent.session.SessionScripts;
 import io.usher.node.process.BootClock;
 import io.usher.node.rdp.Admission;
+import io.usher.node.rdp.Reason;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ConnectRequest.Answer.Outcome;
 import io.usher.proto.v1.ShadowQuestion;
@@ -84,7 +85,7 @@ public final class Shadows {
         return shadows.stream()
                 .flatMap(shadow -> shadow.admit(token, clock.sinceBoot()).stream())
                 .findFirst()
-                .or(() -> Optional.of(new Admission.Refused("bad_shadow_ticket")));
+                .or(() -> Optional.of(new Admission.Refused(new Reason.Other("bad_shadow_ticket"))));
     }
 
     /** Ends the shadows that nobody waits for, and those whose user has left and so cannot see the notice. */

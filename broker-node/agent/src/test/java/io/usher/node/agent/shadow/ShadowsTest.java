@@ -6,6 +6,7 @@ import io.usher.core.model.host.ObservedState;
 import io.usher.core.model.security.UserName;
 import io.usher.node.agent.session.ObservedSession;
 import io.usher.node.rdp.Admission;
+import io.usher.node.rdp.Reason;
 import io.usher.proto.v1.ConnectRequest.Answer;
 import io.usher.proto.v1.ShadowQuestion;
 import io.usher.proto.v1.StartShadowRequest;
@@ -27,7 +28,7 @@ class ShadowsTest {
     private static final String ACCEPTED = "echo accepted " + "ab".repeat(32) + "; cat >/dev/null";
     private static final String AGREES = "mkfifo \"$2/socket\"; " + ACCEPTED;
     private static final ObservedSession CONNECTED = desktop(ObservedState.ACTIVE);
-    private static final Admission REFUSED = new Admission.Refused("bad_shadow_ticket");
+    private static final Admission REFUSED = new Admission.Refused(new Reason.Other("bad_shadow_ticket"));
 
     private volatile Duration now = Duration.ZERO;
     private String script = AGREES;

@@ -9,6 +9,7 @@ import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
 import io.usher.node.cli.output.table.ActionTable;
+import io.usher.node.wire.Plural;
 import io.usher.proto.v1.Action;
 import io.usher.proto.v1.ActionServiceGrpc;
 import io.usher.proto.v1.ListActionsRequest;
@@ -71,7 +72,7 @@ public final class ActionRequest {
     private static String describe(RequestActionsRequest.Builder request, int count) {
         return request.getKind() == Action.Kind.KIND_REBOOT
                 ? "a reboot of host " + Wording.id(request.getHost())
-                : "a " + Wording.word(request.getKind()) + " for " + count + (count == 1 ? " session" : " sessions");
+                : "a " + Wording.word(request.getKind()) + " for " + Plural.of(count, "session");
     }
 
     /** There are no actions that could be listed. */
@@ -80,7 +81,7 @@ public final class ActionRequest {
         if (printer.isForPrograms()) {
             printer.message(asked, ListActionsResponse.getDefaultInstance());
         } else if (printer.isForPeople() && count > 0) {
-            printer.line(count + (count == 1 ? " action" : " actions") + " would be requested");
+            printer.line(Plural.of(count, "action") + " would be requested");
             tellOfSkipped(printer, asked);
         }
     }

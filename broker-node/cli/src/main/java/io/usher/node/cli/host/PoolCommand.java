@@ -151,6 +151,7 @@ public final class PoolCommand extends CommandGroup {
             UpdatePoolRequest request =
                     update.request(PoolServiceGrpc.getUpdatePoolMethod(), pool, settings.fill(pool));
             PowerChecks.warnIfIneffective(this, broker, request);
+            PowerChecks.tryTemplateInDryRun(broker, request);
             UpdatePoolResponse response = broker.call(PoolServiceGrpc.getUpdatePoolMethod(), request);
             printer.one(response, response.getPool(), PoolTable.settings());
             printer.summary(ChangeVerb.UPDATE, "pool " + Wording.id(name));

@@ -7,6 +7,7 @@ import io.usher.node.cli.option.ClosingOptions;
 import io.usher.node.cli.option.NameConverter;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.Wording;
+import io.usher.node.wire.Plural;
 import io.usher.proto.v1.ControlPoolLogonsRequest;
 import io.usher.proto.v1.ControlPoolLogonsResponse;
 import io.usher.proto.v1.LogonControl;
@@ -35,7 +36,7 @@ abstract class PoolLogons extends ChangeCommand {
             HostLogons.summarize(printer, control(), "the hosts of pool " + Wording.id(name));
             if (isDryRun() && printer.isForPeople()) {
                 int hosts = response.getChangedHostCount();
-                printer.line(hosts + (hosts == 1 ? " host" : " hosts") + " would change");
+                printer.line(Plural.of(hosts, "host") + " would change");
                 printer.line(HostLogons.affectedUsers(response.getUserCount()));
             }
         } else {

@@ -43,6 +43,14 @@ public final class TemplateText {
         return List.copyOf(lines);
     }
 
+    /** What happens to the machines of a pool that has been rolled back to a version. */
+    public static String rollback(Pool pool, TemplateVersion version) {
+        return pool.getTemplateStatus().hasTrial()
+                ? "The pool tries one clone of " + of(version) + ". If that works, it replaces its other machines as"
+                        + " they become empty, except those with users' files."
+                : "The trial ends, and its clone is deleted. The machines of " + of(version) + " stay.";
+    }
+
     /** A paused version has a warning instead. */
     private static String failure(TemplateVersion version) {
         return version.hasFailure() && !version.getPaused()

@@ -6,6 +6,7 @@ import com.google.protobuf.ProtocolMessageEnum;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
+import io.usher.node.wire.EnumWords;
 import io.usher.proto.v1.LimitFinding;
 import io.usher.proto.v1.OverLimitPolicy;
 import java.time.Instant;
@@ -36,16 +37,12 @@ public final class Wording {
      * for a value that a newer broker sent.
      */
     public static <E extends Enum<E> & ProtocolMessageEnum> String word(E value) {
-        return value.name().equals("UNRECOGNIZED") ? "unknown" : word(value.getValueDescriptor());
+        return EnumWords.of(value);
     }
 
     /** The same for a value that is known by its descriptor. */
     public static String word(EnumValueDescriptor value) {
-        String type = value.getType().getName();
-        String name = value.getName();
-        String prefix = type.replaceAll("([a-z])([A-Z])", "$1_$2").toUpperCase(Locale.ROOT) + "_";
-        String word = name.startsWith(prefix) ? name.substring(prefix.length()) : name;
-        return word.equals("UNSPECIFIED") ? "" : word.toLowerCase(Locale.ROOT).replace('_', '-');
+        return EnumWords.of(value);
     }
 
     /** A value of an enum as tables show states: {@code ACTIVE}. */

@@ -1,5 +1,7 @@
 package io.usher.node.cli.power;
 
+import io.usher.node.cli.CommandFailedException;
+import io.usher.node.cli.ExitCode;
 import io.usher.node.cli.client.BrokerClient;
 import io.usher.node.cli.option.ClientCommand;
 import io.usher.node.cli.output.Wording;
@@ -38,6 +40,22 @@ public final class PowerChecks {
                     "the minimum of running hosts and the spare seats of pool " + id
                             + " have no effect without auto-power; turn it on with 'usher pool update " + id
                             + " --auto-power true'");
+        }
+    }
+
+    /** The brokers accept any name as a template, and only its trial clone would fail. */
+    public static void tryTemplateInDryRun(BrokerClient broker, UpdatePoolRequest request) {
+        Pool pool = request.getPool();
+        if (broker.settings().isDryRun() && !pool.getTemplate().isEmpty()) {
+            List<String> problems = TemplateCommands.check(broker, pool.getName(), pool.getTemplate())
+                    .getProblemsList();
+            if (!problems.isEmpty()) {
+                throw new CommandFailedException(
+                        ExitCode.NO,
+                        "template " + pool.getTemplate() + " has failed its check",
+                        String.join(", ", problems),
+                        "correct its name, or the machine");
+            }
         }
     }
 

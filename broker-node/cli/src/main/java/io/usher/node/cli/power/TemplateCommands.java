@@ -32,7 +32,22 @@ import picocli.CommandLine.Parameters;
 
 /** The verbs for pools that create their hosts from a template. */
 public final class TemplateCommands {
+    /** The longest timeout of a driver. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
     private TemplateCommands() {}
+
+    static CheckTemplateResponse check(BrokerClient broker, String pool, String template) {
+        // The client divides a timeout among the brokers, and would begin a slow check again at the next one.
+        Duration timeout = TIMEOUT.multipliedBy(broker.settings().servers().size());
+        return broker.call(
+                PoolServiceGrpc.getCheckTemplateMethod(),
+                CheckTemplateRequest.newBuilder()
+                        .setName(pool)
+                        .setTemplate(template)
+                        .build(),
+                Collections.max(List.of(timeout, broker.settings().timeout())));
+    }
 
     /** Tries a template. */
     @Command(
@@ -43,9 +58,6 @@ public final class TemplateCommands {
             },
             footer = {"  usher pool check lab", "  usher pool check lab --template kvm1:debian-xfce-2"})
     public static final class Check extends ClientCommand {
-        /** The longest timeout of a driver. */
-        private static final Duration TIMEOUT = Duration.ofMinutes(1);
-
         @Parameters(paramLabel = "POOL", converter = NameConverter.Pool.class, description = "The pool.")
         private String name;
 
@@ -57,15 +69,7 @@ public final class TemplateCommands {
 
         @Override
         public ExitCode run(BrokerClient broker, Printer printer) {
-            // The client divides a timeout among the brokers, and would begin a slow check again at the next one.
-            Duration timeout = TIMEOUT.multipliedBy(broker.settings().servers().size());
-            CheckTemplateResponse response = broker.call(
-                    PoolServiceGrpc.getCheckTemplateMethod(),
-                    CheckTemplateRequest.newBuilder()
-                            .setName(name)
-                            .setTemplate(template)
-                            .build(),
-                    Collections.max(List.of(timeout, broker.settings().timeout())));
+            CheckTemplateResponse response = check(broker, name, template);
             if (printer.isForPrograms()) {
                 printer.message(response);
             } else if (printer.isForNames()) {
@@ -113,7 +117,11 @@ public final class TemplateCommands {
                                     .setTemplate(version.getTemplate()))
                             .setUpdateMask(FieldMask.newBuilder().addPaths("template"))
                             .build());
-            printer.one(response, response.getPool(), PoolTable.settings());
+            if (printer.isForPeople()) {
+                printer.line(TemplateText.rollback(response.getPool(), version));
+            } else {
+                printer.one(response, response.getPool(), PoolTable.settings());
+            }
             printer.summary(
                     ChangeVerb.REQUEST, "a rollback of pool " + Wording.id(name) + " to " + TemplateText.of(version));
             return ExitCode.DONE;

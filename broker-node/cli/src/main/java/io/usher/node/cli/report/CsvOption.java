@@ -17,7 +17,9 @@ final class CsvOption {
     @Option(names = "--csv", description = "Print CSV. With -o json, each line is a JSON object.")
     private boolean csv;
 
-    @Option(names = "--excel", description = "Print CSV with a byte order mark, so that Excel opens it as UTF-8.")
+    @Option(
+            names = "--excel",
+            description = "Print CSV for Excel: with a byte order mark, and times that it recognizes.")
     private boolean excel;
 
     <T extends Message> RowPrinter<T> printer(Printer printer, RowLayout<T> layout) {

@@ -30,7 +30,7 @@ abstract class EventListCommand extends ReadCommand {
 
     @Override
     public final ExitCode run(BrokerClient broker, Printer printer) {
-        RowPrinter<AccessEvent> rows = format.printer(printer, RowLayout.ofEvents());
+        RowPrinter<AccessEvent> rows = format.printer(printer, RowLayout.ofEvents(period.zone()));
         OmissionNotes notes = new OmissionNotes(this::printNote);
         ListAccessEventsRequest.Builder request = ListAccessEventsRequest.newBuilder()
                 .setFilter(period.limit(subject.filter(), now()).addAllKinds(kinds()))

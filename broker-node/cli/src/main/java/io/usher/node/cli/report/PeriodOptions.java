@@ -41,7 +41,8 @@ final class PeriodOptions {
     @Option(
             names = "--time-zone",
             paramLabel = "ZONE",
-            description = "The time zone in which days begin, such as Europe/Berlin. Default: UTC.")
+            description =
+                    "The time zone of days, and of the times in tables and CSV, such as Europe/Berlin. Default: UTC.")
     private String zone = "UTC";
 
     /** Limits a filter to the period. With an end alone, it begins with the record. */

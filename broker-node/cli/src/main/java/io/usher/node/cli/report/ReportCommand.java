@@ -2,6 +2,7 @@ package io.usher.node.cli.report;
 
 import io.usher.node.cli.CommandGroup;
 import io.usher.node.cli.Subcommands;
+import io.usher.node.wire.Reports;
 import io.usher.proto.v1.AccessEvent.Kind;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -31,29 +32,19 @@ public final class ReportCommand extends CommandGroup {
     static final class SignIns extends EventListCommand {
         @Override
         List<Kind> kinds() {
-            return List.of(
-                    Kind.KIND_SIGN_IN,
-                    Kind.KIND_SECOND_FACTOR,
-                    Kind.KIND_SECOND_FACTOR_MISSING,
-                    Kind.KIND_PASSWORD_CHANGED,
-                    Kind.KIND_SIGN_OUT);
+            return Reports.KINDS.get("sign-ins");
         }
     }
 
     /** Shows who failed. */
     @Command(
             name = "failures",
-            description = "Show failed sign-ins, and refused launches and certificates, with their reasons.",
+            description = "Show failed sign-ins and logons, and refused launches and certificates, with their reasons.",
             footer = "  usher report failures --address 203.0.113.0/24 --since 24h")
     static final class Failures extends EventListCommand {
         @Override
         List<Kind> kinds() {
-            return List.of(
-                    Kind.KIND_SIGN_IN_FAILED,
-                    Kind.KIND_SECOND_FACTOR_FAILED,
-                    Kind.KIND_LAUNCH_REFUSED,
-                    Kind.KIND_ENROLLMENT_REFUSED,
-                    Kind.KIND_RENEWAL_REFUSED);
+            return Reports.KINDS.get("failures");
         }
     }
 
@@ -65,14 +56,7 @@ public final class ReportCommand extends CommandGroup {
     static final class Usage extends EventListCommand {
         @Override
         List<Kind> kinds() {
-            return List.of(
-                    Kind.KIND_LAUNCH,
-                    Kind.KIND_LOGON,
-                    Kind.KIND_CONNECT,
-                    Kind.KIND_DISCONNECT,
-                    Kind.KIND_SESSION_END,
-                    Kind.KIND_END_REQUESTED,
-                    Kind.KIND_SHADOW);
+            return Reports.KINDS.get("usage");
         }
     }
 

@@ -11,6 +11,7 @@ import io.usher.proto.v1.ListAccessEventsResponse;
 import io.usher.proto.v1.ReportServiceGrpc;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -53,7 +54,7 @@ final class ReportWatchCommand extends ClientCommand {
 
     @Override
     public ExitCode run(BrokerClient broker, Printer printer) {
-        RowPrinter<AccessEvent> rows = format.printer(printer, RowLayout.ofEvents());
+        RowPrinter<AccessEvent> rows = format.printer(printer, RowLayout.ofEvents(ZoneOffset.UTC));
         OmissionNotes notes = new OmissionNotes(this::printNote);
         Optional<PositionFile> saved = positionFile.map(PositionFile::new);
         ListAccessEventsRequest.Builder request = ListAccessEventsRequest.newBuilder()

@@ -6,6 +6,7 @@ import io.usher.node.cli.output.Column;
 import io.usher.node.cli.output.OutputFormat;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.output.StreamedTable;
+import io.usher.node.wire.Reports;
 import java.util.Comparator;
 import java.util.List;
 
@@ -14,16 +15,16 @@ final class RowPrinter<T extends Message> {
     private final Printer printer;
     private final RowLayout<T> layout;
     private final boolean isCsv;
-    private final boolean hasByteOrderMark;
+    private final boolean isForExcel;
     private final List<Column<T>> columns;
     private final StreamedTable table;
     private boolean hasBegun;
 
-    RowPrinter(Printer printer, RowLayout<T> layout, boolean isCsv, boolean hasByteOrderMark) {
+    RowPrinter(Printer printer, RowLayout<T> layout, boolean isCsv, boolean isForExcel) {
         this.printer = printer;
         this.layout = layout;
         this.isCsv = isCsv;
-        this.hasByteOrderMark = hasByteOrderMark;
+        this.isForExcel = isForExcel;
         this.columns = layout.table().stream()
                 .filter(column -> !column.wide() || printer.format() == OutputFormat.WIDE)
                 .toList();
@@ -50,15 +51,12 @@ final class RowPrinter<T extends Message> {
     }
 
     private void printCsv(List<T> page) {
-        StringBuilder text = new StringBuilder(hasByteOrderMark && !hasBegun ? "\uFEFF" : "");
+        StringBuilder text = new StringBuilder(isForExcel && !hasBegun ? "\uFEFF" : "");
         if (!hasBegun && printer.hasHeads()) {
-            text.append(
-                    Csv.line(layout.csv().stream().map(RowLayout.Field::head).toList()));
+            text.append(Csv.line(layout.csv().stream().map(Reports.Field::name).toList()));
         }
         for (T row : page) {
-            text.append(Csv.line(layout.csv().stream()
-                    .map(field -> field.value().apply(row).toString())
-                    .toList()));
+            text.append(Csv.line(layout.cells(row, isForExcel)));
         }
         printer.raw(text.toString());
     }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "totals",
         description = {
-            "Show sign-ins, failures, launches and connected hours by user, resource, host or day.",
+            "Show sign-ins, failures, launches and connected hours by user, group, resource, host or day.",
             "Operators and auditors need --without-names."
         },
         footer = {
@@ -54,7 +54,7 @@ final class TotalsCommand extends ReadCommand {
 
     @Override
     public ExitCode run(BrokerClient broker, Printer printer) {
-        RowPrinter<AccessTotal> rows = format.printer(printer, RowLayout.ofTotals(grouping));
+        RowPrinter<AccessTotal> rows = format.printer(printer, RowLayout.ofTotals(grouping, period.zone()));
         OmissionNotes notes = new OmissionNotes(this::printNote);
         ListAccessTotalsRequest.Builder request = ListAccessTotalsRequest.newBuilder()
                 .setFilter(period.limit(subject.filter(), now()))

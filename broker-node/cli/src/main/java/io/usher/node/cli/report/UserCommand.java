@@ -17,6 +17,7 @@ import io.usher.proto.v1.ListUsersRequest;
 import io.usher.proto.v1.ListUsersResponse;
 import io.usher.proto.v1.ReportServiceGrpc;
 import io.usher.proto.v1.UserServiceGrpc;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -92,7 +93,7 @@ public final class UserCommand extends CommandGroup {
                             .setConsistency(consistency())
                             .setUser(user)
                             .build());
-            var layout = RowLayout.ofEvents();
+            var layout = RowLayout.ofEvents(ZoneOffset.UTC);
             printer.list(response, response.getEventsList(), new TableLayout<>(layout.name(), layout.table()));
             new OmissionNotes(this::printNote).show(response.getOmissions(), response.getHeader());
             return ExitCode.DONE;

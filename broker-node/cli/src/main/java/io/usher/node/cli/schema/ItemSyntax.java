@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.usher.node.cli.option.StepConverter;
 import io.usher.node.cli.output.PowerText;
-import io.usher.node.cli.output.RuleText;
+import io.usher.node.wire.RuleText;
 import io.usher.node.wire.SettingKey;
 import io.usher.proto.v1.ClientZone;
 import io.usher.proto.v1.CounterWeights;

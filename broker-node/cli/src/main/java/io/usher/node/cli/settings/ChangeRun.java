@@ -11,6 +11,7 @@ import io.usher.node.cli.output.ChangeVerb;
 import io.usher.node.cli.output.Printer;
 import io.usher.node.cli.schema.Changes;
 import io.usher.node.config.option.RawValue;
+import io.usher.node.wire.Plural;
 import io.usher.proto.v1.ChangeSettingsRequest;
 import io.usher.proto.v1.SettingsChange;
 import io.usher.proto.v1.SettingsChange.Result;
@@ -97,7 +98,7 @@ public final class ChangeRun {
                     })
                     .count();
             if (count > 0) {
-                printer.summary(verb, "the settings; " + count + (count == 1 ? " object" : " objects") + " affected");
+                printer.summary(verb, "the settings; " + Plural.of(count, "object") + " affected");
             }
         }
 

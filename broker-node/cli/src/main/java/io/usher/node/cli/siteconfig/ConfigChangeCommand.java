@@ -14,6 +14,7 @@ import io.usher.node.siteconfig.section.HostAccountsSection;
 import io.usher.node.siteconfig.section.PortalSection;
 import io.usher.node.wire.AlwaysOn;
 import io.usher.node.wire.ConfigTexts;
+import io.usher.node.wire.Plural;
 import io.usher.proto.v1.ChangeSettingsRequest;
 import io.usher.proto.v1.ReadConsistency;
 import io.usher.proto.v1.RemoveSharedAddressRequest;
@@ -191,7 +192,7 @@ abstract class ConfigChangeCommand extends ChangeCommand {
             return;
         }
         int count = dryRun(broker, request).getEndedSignIns();
-        String question = "This ends " + count + (count == 1 ? " sign-in" : " sign-ins") + ". Continue?";
+        String question = "This ends " + Plural.of(count, "sign-in") + ". Continue?";
         if (count > 0) {
             askFirst("ends sign-ins", question);
         }

@@ -6,6 +6,7 @@ import io.usher.node.acme.AcmeState;
 import io.usher.node.acme.AcmeState.Failure;
 import io.usher.node.gateway.acme.CertificateIssuer.RenewalWindow;
 import io.usher.node.process.DaemonThreads;
+import io.usher.node.process.FailureWords;
 import io.usher.node.tls.ServerCertificate;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -223,10 +224,10 @@ final class AcmeRenewal implements AutoCloseable {
                     + " certificate, so with many gateways, install one certificate on all of them";
         }
         if (!(failure instanceof AcmeNetworkException)) {
-            return failure.getMessage() == null ? failure.toString() : failure.getMessage();
+            return failure.getMessage() == null ? FailureWords.of(failure) : failure.getMessage();
         }
         Throwable root = Throwables.getRootCause(failure);
-        String why = root.getMessage() == null ? root.toString() : root.getMessage();
+        String why = root.getMessage() == null ? FailureWords.of(root) : root.getMessage();
         if (root instanceof UnresolvedAddressException) {
             return "cannot resolve the CA's host name";
         } else if (failure.getCause() instanceof ConnectException) {

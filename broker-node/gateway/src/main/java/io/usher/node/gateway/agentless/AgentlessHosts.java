@@ -11,6 +11,7 @@ import io.usher.node.process.DaemonThreads;
 import io.usher.node.process.KernelBootClock;
 import io.usher.node.rdp.AcceptedClients;
 import io.usher.node.rdp.Direction;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.node.rdp.ListenerSettings;
 import io.usher.node.rdp.RdpListener;
 import io.usher.node.rdp.Routing;
@@ -164,11 +165,11 @@ public final class AgentlessHosts implements AutoCloseable {
         }
         if (!(routing instanceof Routing.Token token)
                 || !(TicketCodec.decode(token.text()) instanceof TicketDecoding.Decoded decoded)) {
-            return CompletableFuture.completedFuture(new Direction.Away("no_ticket", ""));
+            return CompletableFuture.completedFuture(new Direction.Away(GatewayReason.NO_TICKET, ""));
         }
         ProxiedHost host = served.get(decoded.ticket().host());
         return host == null
-                ? CompletableFuture.completedFuture(new Direction.Away("other_host", ""))
+                ? CompletableFuture.completedFuture(new Direction.Away(GatewayReason.OTHER_HOST, ""))
                 : host.router().direct(routing, client);
     }
 

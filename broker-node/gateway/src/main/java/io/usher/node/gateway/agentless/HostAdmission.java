@@ -4,6 +4,8 @@ import io.usher.node.agent.Agent;
 import io.usher.node.agent.Entry;
 import io.usher.node.agent.session.ProxiedSessions;
 import io.usher.node.rdp.Admission;
+import io.usher.node.rdp.GatewayReason;
+import io.usher.node.rdp.Reason;
 import io.usher.node.rdp.TicketPolicy;
 import io.usher.proto.v1.ReportHostIdentityResponse.Verdict;
 import java.net.InetSocketAddress;
@@ -26,7 +28,8 @@ record HostAdmission(Agent agent, ProxiedSessions sessions, IdentityCheck identi
 
     private CompletionStage<Admission> verified(Entry entry) {
         if (!(entry instanceof Entry.Granted granted)) {
-            return CompletableFuture.completedFuture(new Admission.Refused(((Entry.Denied) entry).reason()));
+            return CompletableFuture.completedFuture(
+                    new Admission.Refused(new Reason.Other(((Entry.Denied) entry).reason())));
         }
         return identity.verify().thenApply(verdict -> admission(granted, verdict));
     }
@@ -39,7 +42,7 @@ record HostAdmission(Agent agent, ProxiedSessions sessions, IdentityCheck identi
         if (!isTrusted && !(isPortal && verdict == Verdict.VERDICT_KERBEROS_ONLY)) {
             // As with a host that does not answer, a new session ends, so that its user can go elsewhere.
             connection.left(false);
-            return new Admission.Refused("host_certificate");
+            return new Admission.Refused(GatewayReason.HOST_CERTIFICATE);
         }
         return new Admission.Admitted(granted.session().toString(), connection);
     }

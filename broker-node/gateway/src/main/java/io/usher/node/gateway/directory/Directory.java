@@ -5,6 +5,7 @@ import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.ResultCode;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.tls.TrustSource;
 import io.usher.node.wire.Sockets;
 import java.io.IOException;
@@ -126,19 +127,20 @@ public final class Directory implements AutoCloseable {
                     return Optional.empty();
                 });
             } catch (LDAPException e) {
-                failures.add(server + " fails with " + reason(e).replace("; ", ", "));
+                failures.add(server + " fails with " + reason(e));
             } catch (DirectoryException | ExpiredPasswordException e) {
                 // The other servers would say the same, and each wrong password counts towards a lockout.
-                return List.of(ConditionType.DIRECTORY_ACCOUNT_REJECTED.of(String.valueOf(e.getMessage())));
+                return List.of(
+                        ConditionType.DIRECTORY_ACCOUNT_REJECTED.of(new Problem(String.valueOf(e.getMessage()), "")));
             }
         }
         String remedy = "check the server, and run 'usher site config test sign-in.directory'";
         if (failures.size() == settings.servers().size()) {
             String cause = "the directory is unavailable, so its users cannot sign in: " + String.join(", ", failures);
-            return List.of(ConditionType.DIRECTORY_UNAVAILABLE.of(Condition.text(cause, remedy)));
+            return List.of(ConditionType.DIRECTORY_UNAVAILABLE.of(new Problem(cause, remedy)));
         }
         return ConditionType.DIRECTORY_SERVER_DOWN.ofEach(failures.stream()
-                .map(cause -> Condition.text("the directory server " + cause, remedy))
+                .map(cause -> new Problem("the directory server " + cause, remedy))
                 .toList());
     }
 

@@ -41,7 +41,7 @@ record AgentlessSeat(SiteClient brokers, LogonReports reports, Exchange exchange
 
     Future<?> hostEnded(HostEnding ending) {
         return switch (ending.kind()) {
-            case REFUSED -> refused(PortalReason.toDetail(ending.reason(), ending.detail()));
+            case REFUSED -> refused(PortalReason.toDetail(ending.reason().code(), ending.detail()));
             case LOGGED_OFF -> free();
             case DISCONNECTED -> Future.succeededFuture();
         };

@@ -7,6 +7,8 @@ import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.rdp.ClientAddresses;
+import io.usher.node.rdp.GatewayReason;
+import io.usher.node.rdp.Reason;
 import io.usher.proto.v1.BeginSignInAttemptRequest;
 import io.usher.proto.v1.FinishSignInAttemptRequest;
 import io.usher.proto.v1.FinishSignInAttemptRequest.AccountProblem;
@@ -77,7 +79,7 @@ final class Attempts {
                 .recover(cause -> {
                     replies.log(
                             exchange,
-                            CallFailures.reason(cause),
+                            new Reason.Other(CallFailures.reason(cause)),
                             "could not report a sign-in attempt: " + CallFailures.message(cause));
                     return Future.succeededFuture();
                 });
@@ -87,7 +89,7 @@ final class Attempts {
         long seconds = wait.toSeconds() + 1;
         String message = "too many failed sign-in attempts; try again in " + seconds + " seconds";
         exchange.context().response().putHeader("retry-after", Long.toString(seconds));
-        replies.log(exchange, "too_many_attempts", message);
-        return new PortalException(429, "too_many_attempts", message);
+        replies.log(exchange, GatewayReason.TOO_MANY_ATTEMPTS, message);
+        return new PortalException(429, GatewayReason.TOO_MANY_ATTEMPTS, message);
     }
 }

@@ -5,6 +5,7 @@ import io.usher.client.SiteClient;
 import io.usher.node.gateway.CallFailures;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.proto.v1.Branding;
 import io.usher.proto.v1.GetBrandingRequest;
 import io.usher.proto.v1.SiteServiceGrpc;
@@ -37,8 +38,8 @@ final class BrandingRoute {
     Future<JsonObject> get(Exchange exchange) {
         return exchange.after(read.get())
                 .map(known -> known.map(BrandingRoute::describe)
-                        .orElseThrow(() ->
-                                new PortalException(503, "unavailable", "no broker responded in time; try again")));
+                        .orElseThrow(() -> new PortalException(
+                                503, GatewayReason.UNAVAILABLE, "no broker responded in time; try again")));
     }
 
     private CompletionStage<Optional<Branding>> ask() {

@@ -8,6 +8,7 @@ import io.usher.client.SiteClient;
 import io.usher.node.files.RemoteApp;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.proto.v1.ListSessionsRequest;
 import io.usher.proto.v1.ListSessionsResponse;
 import io.usher.proto.v1.ListUserResourcesRequest;
@@ -78,7 +79,7 @@ final class Catalog {
                 .map(resources -> resources.stream()
                         .findFirst()
                         .orElseThrow(() -> new PortalException(
-                                404, "resource_not_found", "expected a resource that is in the list")));
+                                404, GatewayReason.RESOURCE_NOT_FOUND, "expected a resource that is in the list")));
     }
 
     private ListUserResourcesRequest.Builder request(Exchange exchange, Visitor visitor) {

@@ -10,6 +10,7 @@ import io.usher.client.SiteClient;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.ForwardedStream;
 import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.node.web.ErrorText;
 import io.usher.node.web.MalformedJsonException;
 import io.usher.node.web.MessageJson;
@@ -119,7 +120,8 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
     public void handle(RoutingContext context) {
         MethodDescriptor<?, ?> method = METHODS.get(context.pathParam("service") + "/" + context.pathParam("method"));
         if (method == null) {
-            throw new PortalException(404, "unimplemented", "the portal serves only the console's calls; use a broker");
+            throw new PortalException(
+                    404, GatewayReason.UNIMPLEMENTED, "the portal serves only the console's calls; use a broker");
         }
         Exchange exchange = new Exchange(context);
         cookies.requireInBackground(exchange)
@@ -164,7 +166,7 @@ record ConsoleRoute(SiteClient brokers, SignInCookies cookies) implements Handle
                     : exchange.context().body().buffer().getBytes();
             return MessageJson.read(json, kind);
         } catch (MalformedJsonException e) {
-            throw new PortalException(400, "invalid_argument", "body: " + e.getMessage());
+            throw new PortalException(400, GatewayReason.INVALID_ARGUMENT, "body: " + e.getMessage());
         }
     }
 

@@ -17,7 +17,9 @@ import io.usher.node.gateway.portal.rdp.HostConnector;
 import io.usher.node.gateway.portal.rdp.HostEnding;
 import io.usher.node.gateway.portal.rdp.HostVerifier;
 import io.usher.node.gateway.portal.rdp.LogonData;
+import io.usher.node.gateway.portal.rdp.NlaLogon;
 import io.usher.node.gateway.portal.rdp.RelayException;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.LogonOutcome;
 import io.usher.proto.v1.LogonServiceGrpc;
@@ -77,8 +79,8 @@ record DesktopRoute(
         /** Stays empty for a screen that a user shares with the help desk. */
         private Optional<Launch> opened = Optional.empty();
 
-        /** Of an agentless host; otherwise empty. */
-        private String hostName = "";
+        /** The name of its host, if that has no agent. */
+        private Optional<String> agentlessHost = Optional.empty();
 
         Tab(DesktopRoute route, Exchange exchange, Visitor visitor, ServerWebSocket socket) {
             this.socket = socket;
@@ -102,7 +104,7 @@ record DesktopRoute(
                         if (DeadServerInterceptor.isDeadServer(Status.fromThrowable(cause))
                                 || CallFailures.reason(cause).equals("agent_unavailable")) {
                             return Future.failedFuture(
-                                    new RelayException("host_unreachable", CallFailures.message(cause)));
+                                    new RelayException(GatewayReason.HOST_UNREACHABLE, CallFailures.message(cause)));
                         }
                         PortalException refusal = route.replies().refusal(exchange, cause);
                         return Future.failedFuture(
@@ -124,10 +126,7 @@ record DesktopRoute(
                     .setFence(launch.fence())
                     .setOneTimePassword(visitor.signIn().getMethod() == SignIn.Method.METHOD_OPENID_CONNECT)
                     .setSignInTokenSha256(SignInToken.sha256(visitor.token()))
-                    .setPassword(
-                            visitor.signIn().getHost().isEmpty()
-                                    ? ""
-                                    : visitor.secrets().password())
+                    .setPassword(passwordOfHostAccount().orElse(""))
                     .build();
             return exchange.after(route.brokers()
                             .callAsync(
@@ -135,10 +134,16 @@ record DesktopRoute(
                                     request,
                                     route.brokers().timeout(),
                                     new DeadServerInterceptor()))
+                    .onSuccess(host ->
+                            agentlessHost = Optional.of(host.getHostName()).filter(name -> !name.isEmpty()))
                     .onSuccess(host -> describe(host, launch.terms()))
-                    .onSuccess(host -> hostName = host.getHostName())
                     .compose(host -> HostPassword.choose(exchange, visitor, route.brokers(), launch, host)
                             .map(password -> destination(launch, host, password)));
+        }
+
+        private Optional<String> passwordOfHostAccount() {
+            boolean isVouchedByHost = !visitor.signIn().getHost().isEmpty();
+            return Optional.of(visitor.secrets().password()).filter(password -> isVouchedByHost);
         }
 
         private void describe(PrepareLogonResponse host, LaunchTerms terms) {
@@ -148,14 +153,13 @@ record DesktopRoute(
                         .put("hasPipeline", host.getHasGraphicsPipeline())
                         .put("hasVideo", host.getHasH264())
                         .put("idleTimeout", Durations.toMillis(host.getIdleTimeout()))
-                        .put("isAgentless", !host.getHostName().isEmpty())
+                        .put("isAgentless", isAgentless())
                         .encode());
             }
         }
 
         private Destination destination(Launch launch, PrepareLogonResponse host, String password) {
             requireUsableAccount(launch, host);
-            String typed = host.getPasswordRefused() ? "" : visitor.secrets().password();
             int keyboard = exchange.context().queryParam("keyboard").stream()
                     .findFirst()
                     .map(Ints::tryParse)
@@ -174,22 +178,30 @@ record DesktopRoute(
                             .withWholeTiles(host.getNeedsWholeTiles() || isAgentless())
                             .from(client()),
                     launch.terms().rules(),
-                    // Only PAM knows one-time passwords.
-                    host.getOneTimePassword().isEmpty()
-                            ? Optional.of(WindowsPassword.logon(exchange, visitor, host.getHostName(), typed))
-                            : Optional.empty());
+                    networkLogon(host));
+        }
+
+        /** Only PAM knows one-time passwords. A password that the host has refused is not offered again. */
+        private Optional<NlaLogon> networkLogon(PrepareLogonResponse host) {
+            boolean hasOneTimePassword = !host.getOneTimePassword().isEmpty();
+            Optional<String> typed =
+                    Optional.of(visitor.secrets().password()).filter(password -> !host.getPasswordRefused());
+            return hasOneTimePassword
+                    ? Optional.empty()
+                    : Optional.of(WindowsPassword.logon(exchange, visitor, host.getHostName(), typed.orElse("")));
         }
 
         private static void requireUsableAccount(Launch launch, PrepareLogonResponse host) {
             String subject = "the host of " + launch.session();
             if (host.getLacksAccount()) {
-                throw new PortalException(409, "no_account", subject + " has no account for its user");
+                throw new PortalException(409, GatewayReason.NO_ACCOUNT, subject + " has no account for its user");
             }
             if (host.getLacksHome()) {
-                throw new PortalException(409, "no_home", subject + " has no home folder for its user");
+                throw new PortalException(409, GatewayReason.NO_HOME, subject + " has no home folder for its user");
             }
             if (host.getLacksGroup()) {
-                throw new PortalException(409, "not_in_group", subject + " admits only xrdp's TerminalServerUsers");
+                throw new PortalException(
+                        409, GatewayReason.NOT_IN_GROUP, subject + " admits only xrdp's TerminalServerUsers");
             }
         }
 
@@ -219,7 +231,8 @@ record DesktopRoute(
             return route.cookies()
                     .find(exchange)
                     .compose(still -> still.isEmpty()
-                            ? Future.failedFuture(new RelayException("unauthenticated", "the sign-in has ended"))
+                            ? Future.failedFuture(
+                                    new RelayException(GatewayReason.UNAUTHENTICATED, "the sign-in has ended"))
                             : check(still.get()))
                     .recover(cause -> {
                         if (cause instanceof RelayException) {
@@ -233,7 +246,7 @@ record DesktopRoute(
         private Future<Void> check(Visitor now) {
             return opened.isPresent() || ShadowRoutes.isHelper(now)
                     ? Future.succeededFuture()
-                    : Future.failedFuture(new RelayException("permission_denied", "the role was revoked"));
+                    : Future.failedFuture(new RelayException(GatewayReason.PERMISSION_DENIED, "the role was revoked"));
         }
 
         @Override
@@ -243,7 +256,7 @@ record DesktopRoute(
 
         @Override
         public boolean isAgentless() {
-            return !hostName.isEmpty();
+            return agentlessHost.isPresent();
         }
 
         @Override
@@ -252,9 +265,9 @@ record DesktopRoute(
             LOG.info(
                     "ended user='{}' host={} session={} reason={}: {}",
                     visitor,
-                    hostName,
+                    agentlessHost.orElseThrow(),
                     launch,
-                    ending.reason(),
+                    ending.reason().code(),
                     ending.detail());
             return seat().hostEnded(ending);
         }

@@ -6,6 +6,7 @@ import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.gateway.site.PortalSettings;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.proto.v1.CreateChallengeRequest;
 import io.usher.proto.v1.EnrollSecondFactorRequest;
 import io.usher.proto.v1.FactorClient;
@@ -141,8 +142,9 @@ record FactorRoutes(SiteClient brokers, SignInCookies cookies, PortalSettings se
     private static JsonObject accepted(boolean isAccepted, String passkey) {
         if (!isAccepted) {
             throw passkey.isEmpty()
-                    ? new PortalException(401, "wrong_code", "the code is wrong or was used before")
-                    : new PortalException(401, "wrong_passkey", "the passkey does not answer the open challenge");
+                    ? new PortalException(401, GatewayReason.WRONG_CODE, "the code is wrong or was used before")
+                    : new PortalException(
+                            401, GatewayReason.WRONG_PASSKEY, "the passkey does not answer the open challenge");
         }
         return JsonObject.of();
     }

@@ -12,6 +12,8 @@ import io.usher.node.gateway.HostFailover;
 import io.usher.node.gateway.portal.rdp.RelayException;
 import io.usher.node.gateway.portal.tunnel.TunnelAdmission;
 import io.usher.node.gateway.portal.tunnel.TunnelTarget;
+import io.usher.node.rdp.GatewayReason;
+import io.usher.node.rdp.Reason;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AssignSessionRequest;
 import io.usher.proto.v1.AssignSessionResponse;
@@ -101,7 +103,8 @@ final class FileTokens implements TunnelAdmission {
         Supplier<Future<Boolean>> mayStay =
                 () -> accounts.findForTunnel(token.signInToken(), false).map(Optional::isPresent);
         return accounts.findForTunnel(token.signInToken(), true)
-                .map(found -> found.orElseThrow(() -> new RelayException("unauthenticated", "the sign-in has ended"))
+                .map(found -> found.orElseThrow(
+                                () -> new RelayException(GatewayReason.UNAUTHENTICATED, "the sign-in has ended"))
                         .signIn())
                 .toCompletionStage()
                 .thenCompose(signIn -> assign(signIn, token, client, HostFailover.first(assigner.reports()), mayStay));
@@ -124,7 +127,7 @@ final class FileTokens implements TunnelAdmission {
         String user = signIn.getUser();
         if (!token.isFor(client)) {
             throw new RelayException(
-                    "other_address", "user='" + user + "' downloaded the .rdp file from another address");
+                    GatewayReason.OTHER_ADDRESS, "user='" + user + "' downloaded the .rdp file from another address");
         }
         Usage first = new Usage(new AtomicInteger(), new AtomicReference<>(token.grantedSession()));
         Usage usage = Objects.requireNonNullElse(usages.asMap().putIfAbsent(token.id(), first), first);
@@ -132,7 +135,7 @@ final class FileTokens implements TunnelAdmission {
                 .thenCompose(request -> {
                     // Counted late, so that a client's retries during an outage of the brokers do not use the file up.
                     if (usage.tunnels().incrementAndGet() > MAX_TUNNELS) {
-                        throw new RelayException("file_used_up", describe(user, "was used too often"));
+                        throw new RelayException(GatewayReason.FILE_USED_UP, describe(user, "was used too often"));
                     }
                     return assignUnlessLocked(
                             new Visitor(token.signInToken(), signIn, SignInSecrets.NONE), client, request);
@@ -158,7 +161,8 @@ final class FileTokens implements TunnelAdmission {
                     .thenApply(isLocked -> {
                         if (isLocked) {
                             throw new RelayException(
-                                    "screen_locked", describe(visitor.user(), "is from before the screen lock"));
+                                    GatewayReason.SCREEN_LOCKED,
+                                    describe(visitor.user(), "is from before the screen lock"));
                         }
                         return answer;
                     });
@@ -176,11 +180,12 @@ final class FileTokens implements TunnelAdmission {
             }
             if (isExpired) {
                 throw new RelayException(
-                        "file_expired", describe(user, "has expired, and has no session to return to"));
+                        GatewayReason.FILE_EXPIRED, describe(user, "has expired, and has no session to return to"));
             }
             return hasEnded(token, lastSession).thenApply(hasEnded -> {
                 if (hasEnded) {
-                    throw new RelayException("file_expired", describe(user, "belongs to a session that has ended"));
+                    throw new RelayException(
+                            GatewayReason.FILE_EXPIRED, describe(user, "belongs to a session that has ended"));
                 }
                 return token.launch();
             });
@@ -254,13 +259,13 @@ final class FileTokens implements TunnelAdmission {
                 return cause;
             }
             if (cause instanceof CallFailedException) {
-                return new RelayException(CallFailures.reason(cause), CallFailures.message(cause));
+                return new RelayException(new Reason.Other(CallFailures.reason(cause)), CallFailures.message(cause));
             }
         }
         return failure;
     }
 
     private static RelayException badToken() {
-        return new RelayException("bad_token", "expected the token of an .rdp file from the portal");
+        return new RelayException(GatewayReason.BAD_TOKEN, "expected the token of an .rdp file from the portal");
     }
 }

@@ -6,6 +6,7 @@ import com.google.common.hash.Hashing;
 import io.usher.core.model.resource.PngDataUrl;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.rdp.GatewayReason;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
@@ -78,7 +79,8 @@ final class IconRoute implements Handler<RoutingContext> {
                         .hashString(icon, StandardCharsets.UTF_8)
                         .toString()
                         .equals(hash)) {
-            throw new PortalException(404, "not_found", "the resource has another icon now; load the page again");
+            throw new PortalException(
+                    404, GatewayReason.NOT_FOUND, "the resource has another icon now; load the page again");
         }
         byte[] png = Base64.getDecoder().decode(icon.substring(PngDataUrl.PREFIX.length()));
         byHash.put(hash, png);

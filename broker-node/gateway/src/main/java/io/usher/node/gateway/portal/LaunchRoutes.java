@@ -6,6 +6,7 @@ import io.usher.node.gateway.CallFailures;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.AnswerFormat;
 import io.usher.proto.v1.AssignSessionRequest;
@@ -83,7 +84,8 @@ final class LaunchRoutes {
     /** A bookmark leads here even for a RemoteApp. The page then offers the file. */
     private static UserResource requireForTab(UserResource resource) {
         if (Catalog.isRemoteApp(resource)) {
-            throw new PortalException(409, "host_needs_client", "a tab cannot show a RemoteApp; use its .rdp file");
+            throw new PortalException(
+                    409, GatewayReason.HOST_NEEDS_CLIENT, "a tab cannot show a RemoteApp; use its .rdp file");
         }
         return resource;
     }

@@ -9,6 +9,7 @@ import io.usher.node.gateway.site.PortalSettings;
 import io.usher.node.gateway.site.SignInMethods;
 import io.usher.node.oidc.OidcClient;
 import io.usher.node.oidc.TokenException;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
 import io.usher.proto.v1.SignIn;
@@ -50,8 +51,8 @@ final class OidcRoutes {
                 // A page that was opened before the provider was removed returns to the present methods.
                 .compose(methods ->
                         methods.provider().isPresent() ? step.apply(exchange, methods) : Future.succeededFuture("/"))
-                .otherwise(
-                        cause -> "/?problem=" + replies.refusal(exchange, cause).reason())
+                .otherwise(cause ->
+                        "/?problem=" + replies.refusal(exchange, cause).reason().code())
                 .onSuccess(context::redirect);
     }
 
@@ -134,7 +135,7 @@ final class OidcRoutes {
         if (!(cause instanceof TokenException)) {
             return Future.failedFuture(cause);
         }
-        replies.log(exchange, "provider_failed", String.valueOf(cause.getMessage()));
-        return Future.failedFuture(new PortalException(502, "provider_failed", "see the gateway log"));
+        replies.log(exchange, GatewayReason.PROVIDER_FAILED, String.valueOf(cause.getMessage()));
+        return Future.failedFuture(new PortalException(502, GatewayReason.PROVIDER_FAILED, "see the gateway log"));
     }
 }

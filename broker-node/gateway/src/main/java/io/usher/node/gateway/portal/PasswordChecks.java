@@ -9,6 +9,7 @@ import io.usher.node.gateway.directory.Restriction;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.site.SignInMethods;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.proto.v1.CheckPasswordRequest;
 import io.usher.proto.v1.CheckPasswordResponse;
 import io.usher.proto.v1.CreateSignInRequest;
@@ -80,7 +81,8 @@ final class PasswordChecks {
                 return PasswordVerdict.restricted(Objects.requireNonNull(account.get()), restriction.get());
             }
             LOG.warn("directory password check failed: {}", e.getMessage());
-            throw new PortalException(503, "directory_failed", "directory request failed; see the gateway log");
+            throw new PortalException(
+                    503, GatewayReason.DIRECTORY_FAILED, "directory request failed; see the gateway log");
         }
     }
 

@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal;
 
 import io.usher.node.gateway.directory.Restriction;
 import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.FinishSignInAttemptRequest.AccountProblem;
 import io.usher.proto.v1.FinishSignInAttemptRequest.Outcome;
@@ -48,9 +49,10 @@ record PasswordVerdict(
         PortalException answer = switch (restriction) {
             // Otherwise a caller without a password could find out which accounts exist or are privileged.
             case ACCOUNT, DISABLED, EXPIRED, LOCKED -> PortalException.wrongPassword();
-            case HOURS -> new PortalException(403, "outside_logon_hours", "the account is outside its logon hours");
+            case HOURS ->
+                new PortalException(403, GatewayReason.OUTSIDE_LOGON_HOURS, "the account is outside its logon hours");
             case WORKSTATION ->
-                new PortalException(403, "windows_workstation_denied", "the \"Log On To\" list forbids it");
+                new PortalException(403, GatewayReason.WINDOWS_WORKSTATION_DENIED, "the \"Log On To\" list forbids it");
         };
         AccountProblem problem = switch (restriction) {
             case ACCOUNT, HOURS, WORKSTATION -> AccountProblem.ACCOUNT_PROBLEM_RESTRICTED;
@@ -64,11 +66,13 @@ record PasswordVerdict(
     static PasswordVerdict expired(SignIn.Method method, String account, boolean isChangeable, String refusal) {
         PortalException answer;
         if (!isChangeable) {
-            answer = new PortalException(403, "password_needs_reset", "an administrator has to reset the password");
+            answer = new PortalException(
+                    403, GatewayReason.PASSWORD_NEEDS_RESET, "an administrator has to reset the password");
         } else if (refusal.isEmpty()) {
-            answer = new PortalException(403, "password_expired", "the password has expired; send a new one with it");
+            answer = new PortalException(
+                    403, GatewayReason.PASSWORD_EXPIRED, "the password has expired; send a new one with it");
         } else {
-            answer = new PortalException(403, "new_password_refused", refusal);
+            answer = new PortalException(403, GatewayReason.NEW_PASSWORD_REFUSED, refusal);
         }
         return new PasswordVerdict(
                 Outcome.OUTCOME_PASSWORD_EXPIRED,

@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.usher.client.SiteClient;
+import io.usher.node.gateway.BrokerCheck;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.gateway.portal.http.BrowserRules;
 import io.usher.node.gateway.portal.http.HeartbeatRoute;
@@ -162,7 +163,7 @@ public final class Portal implements AutoCloseable {
         new LogonRoutes(brokers, catalog, assigner.reports()).addTo(router, cookies);
         addSockets(assigner, cookies, locks, replies, metrics);
         router.post("/console/:service/:method").handler(new ConsoleRoute(brokers, cookies));
-        new HealthRoute(brokers).addTo(router, vertx);
+        new HealthRoute(BrokerCheck.ofPortal(brokers)).addTo(router, vertx);
         addPages();
         // Otherwise Vert.x logs every malformed URL, and anyone can send those.
         router.errorHandler(400, replies::failed);

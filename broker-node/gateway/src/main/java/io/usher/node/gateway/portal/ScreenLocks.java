@@ -6,6 +6,7 @@ import com.google.protobuf.util.Timestamps;
 import io.grpc.Status;
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.portal.http.PortalException;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.proto.v1.GetScreenLockRequest;
 import io.usher.proto.v1.GetScreenLockResponse;
 import io.usher.proto.v1.LogonServiceGrpc;
@@ -68,6 +69,6 @@ final class ScreenLocks {
     }
 
     static PortalException refusal() {
-        return new PortalException(401, "screen_locked", "the screen was locked; sign in again");
+        return new PortalException(401, GatewayReason.SCREEN_LOCKED, "the screen was locked; sign in again");
     }
 }

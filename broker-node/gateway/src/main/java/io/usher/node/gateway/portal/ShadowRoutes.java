@@ -11,6 +11,7 @@ import io.usher.node.gateway.portal.rdp.ChannelRules;
 import io.usher.node.gateway.portal.rdp.Destination;
 import io.usher.node.gateway.portal.rdp.HostVerifier;
 import io.usher.node.gateway.portal.rdp.LogonData;
+import io.usher.node.rdp.Reason;
 import io.usher.proto.v1.Role;
 import io.usher.proto.v1.ShadowServiceGrpc;
 import io.usher.proto.v1.StartShadowRequest;
@@ -60,7 +61,7 @@ record ShadowRoutes(SiteClient brokers, SignInCookies cookies) {
     private static Throwable explained(Throwable cause) {
         String reason = CallFailures.reason(cause);
         return reason.equals("cannot_shadow") || reason.equals("agent_unavailable")
-                ? new PortalException(409, reason, CallFailures.message(cause))
+                ? new PortalException(409, new Reason.Other(reason), CallFailures.message(cause))
                 : cause;
     }
 

@@ -8,6 +8,7 @@ import io.usher.node.gateway.portal.AccountChecks.CheckCredential;
 import io.usher.node.gateway.portal.http.Exchange;
 import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.rdp.ClientAddresses;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.node.wire.SignInToken;
 import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.FactorClient;
@@ -135,7 +136,8 @@ final class SignInCookies {
                 .compose(verdict -> {
                     if (!verdict.getAccepted()) {
                         setCookie(exchange, waiting);
-                        throw new PortalException(401, "second_factor_required", "a second factor is needed");
+                        throw new PortalException(
+                                401, GatewayReason.SECOND_FACTOR_REQUIRED, "a second factor is needed");
                     }
                     return exchange.after(brokers.callAsync(SignInServiceGrpc.getGetSignInMethod(), request));
                 })
@@ -176,7 +178,9 @@ final class SignInCookies {
                         : redeem(exchange, token))
                 .map(found -> found.filter(visitor -> visitor.signIn().getMethod() == SignIn.Method.METHOD_CALLER)
                         .orElseThrow(() -> new PortalException(
-                                401, "link_ended", "the sign-in link is no longer valid; run 'usher console'")))
+                                401,
+                                GatewayReason.LINK_ENDED,
+                                "the sign-in link is no longer valid; run 'usher console'")))
                 .map(visitor -> keep(exchange, visitor));
     }
 

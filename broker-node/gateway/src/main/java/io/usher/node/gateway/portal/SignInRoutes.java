@@ -6,6 +6,7 @@ import io.usher.node.gateway.portal.http.PortalException;
 import io.usher.node.gateway.portal.http.Replies;
 import io.usher.node.gateway.site.PortalSettings;
 import io.usher.node.gateway.site.SignInMethods;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.proto.v1.CreateSignInRequest;
 import io.usher.proto.v1.SignIn;
 import io.vertx.core.Future;
@@ -57,7 +58,8 @@ final class SignInRoutes {
     private Future<SignInMethods> requireMethods(Exchange exchange) {
         return exchange.after(settings.awaitMethods()).map(methods -> {
             if (methods.isEmpty()) {
-                throw new PortalException(503, "unavailable", "no sign-in method works; see 'usher cluster status'");
+                throw new PortalException(
+                        503, GatewayReason.UNAVAILABLE, "no sign-in method works; see 'usher cluster status'");
             }
             return methods;
         });

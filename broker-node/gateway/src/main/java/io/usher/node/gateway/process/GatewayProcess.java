@@ -6,6 +6,7 @@ import io.usher.client.SiteClient;
 import io.usher.node.config.Address;
 import io.usher.node.enrollment.CertificateRenewal;
 import io.usher.node.gateway.AssigningRouter;
+import io.usher.node.gateway.BrokerCheck;
 import io.usher.node.gateway.GatewayMetrics;
 import io.usher.node.gateway.LogonReports;
 import io.usher.node.gateway.SessionRequests;
@@ -26,6 +27,7 @@ import io.usher.node.gateway.site.SiteFollower;
 import io.usher.node.process.ShutdownSignal;
 import io.usher.node.rdp.AcceptedClients;
 import io.usher.node.rdp.Direction;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.node.rdp.ListenerSettings;
 import io.usher.node.rdp.RdpListener;
 import io.usher.node.rdp.Router;
@@ -180,8 +182,8 @@ public final class GatewayProcess implements AutoCloseable {
         portal = Optional.of(opened);
         Router router = settings.resource()
                 .map(resource -> router(resource, config))
-                .orElse((routing, address) -> CompletableFuture.completedFuture(
-                        new Direction.Away("no_resource", "RDP clients at the portal need portal.resource")));
+                .orElse((routing, address) -> CompletableFuture.completedFuture(new Direction.Away(
+                        GatewayReason.NO_RESOURCE, "RDP clients at the portal need portal.resource")));
         SiteChallenges challenges = new SiteChallenges(
                 client, settings.tls().map(PortalConfig.Tls::ownNames).orElse(List.of()));
         listen(
@@ -216,13 +218,14 @@ public final class GatewayProcess implements AutoCloseable {
         measured.add(new GatewayMetrics.Port(port.listen().toString(), port.resource(), listener.counters()));
     }
 
-    /** The configuration has been checked: the address is on loopback. A gateway whose ports are open is ready. */
+    /** The configuration has been checked: the address is on loopback. */
     private void monitor(Address listen) throws IOException {
         registry.register(new GatewayMetrics(measured));
+        BrokerCheck check = portal.isPresent() ? BrokerCheck.ofPortal(client) : BrokerCheck.ofGateway(client);
         monitoring = Optional.of(MonitoringPort.open(
                 new InetSocketAddress(listen.host(), listen.port()),
                 Optional.empty(),
-                new MonitoringPort.Sources(registry, () -> true)));
+                new MonitoringPort.Sources(registry, check::problem)));
     }
 
     /** Returns the addresses on which clients connect, in the order of the configuration. */

@@ -4,6 +4,7 @@ import io.usher.node.enrollment.CertificateRenewal;
 import io.usher.node.gateway.config.PortalConfig;
 import io.usher.node.pki.PortalCertificate;
 import io.usher.node.pki.TlsDirectory;
+import io.usher.node.process.FailureWords;
 import io.usher.node.tls.PortalFiles;
 import io.usher.node.tls.ServerCertificate;
 import java.io.IOException;
@@ -53,7 +54,8 @@ final class PortalRenewal {
                 LOG.info("created a certificate for the portal; browsers must trust {}", directory.portalAuthority());
             }
         } catch (IOException e) {
-            throw new IOException("cannot create the portal certificate in " + directory.path() + ": " + e, e);
+            throw new IOException(
+                    "cannot create the portal certificate in " + directory.path() + ": " + FailureWords.of(e), e);
         }
     }
 

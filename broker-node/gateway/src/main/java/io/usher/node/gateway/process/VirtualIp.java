@@ -6,6 +6,7 @@ import com.google.protobuf.util.Durations;
 import io.usher.core.model.gateway.GatewayProfile;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.files.AtomicFile;
 import io.usher.node.wire.Subnet;
 import io.usher.proto.v1.SharedAddress;
@@ -111,8 +112,9 @@ final class VirtualIp {
         if (address.isEmpty() || !keepalived("state").equals("FAULT")) {
             return Optional.empty();
         }
-        return Optional.of(ConditionType.KEEPALIVED.of("cannot take the virtual IP: keepalived is in state FAULT on "
-                + device + "; check the link of that interface, or see 'journalctl -u usher-virtual-ip'"));
+        return Optional.of(ConditionType.KEEPALIVED.of(new Problem(
+                "cannot take the virtual IP: keepalived is in state FAULT on " + device,
+                "check the link of that interface, or see 'journalctl -u usher-virtual-ip'")));
     }
 
     /** Reads a file of the service that runs keepalived; empty if there is none. */

@@ -5,6 +5,7 @@ import com.google.common.base.Ticker;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.gateway.directory.Directory;
 import io.usher.node.oidc.OidcClient;
 import java.time.Duration;
@@ -80,7 +81,7 @@ public final class SignInChecks implements AutoCloseable {
                 new ArrayList<>(methods.directory().map(Directory::problems).orElse(List.of()));
         methods.provider()
                 .flatMap(OidcClient::problem)
-                .map(cause -> Condition.text(cause.replace("; ", ", "), "run 'usher site config test sign-in.oidc'"))
+                .map(cause -> new Problem(cause, "run 'usher site config test sign-in.oidc'"))
                 .ifPresent(text -> found.add(ConditionType.IDENTITY_PROVIDER_UNAVAILABLE.of(text)));
         methods.provider()
                 .ifPresent(client -> found.addAll(ConditionType.SECURITY_SETTINGS.ofEach(client.weaknesses())));

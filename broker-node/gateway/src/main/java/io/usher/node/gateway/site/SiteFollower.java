@@ -3,6 +3,7 @@ package io.usher.node.gateway.site;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.usher.client.SiteClient;
 import io.usher.core.model.gateway.SectionStatus;
+import io.usher.node.process.FailureWords;
 import io.usher.node.siteconfig.ConfigSection;
 import io.usher.node.siteconfig.ConfigValues;
 import io.usher.node.siteconfig.ProbeSteps;
@@ -162,7 +163,7 @@ public final class SiteFollower implements AutoCloseable {
             report(id, section.getError());
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             LOG.debug("could not apply {}", id, e);
-            report(id, Objects.requireNonNullElse(e.getMessage(), e.toString()));
+            report(id, Objects.requireNonNullElse(e.getMessage(), FailureWords.of(e)));
         }
     }
 

@@ -358,6 +358,8 @@ class FileTokensTest {
     }
 
     private String refusal(String token, InetAddress client) {
-        return ((RelayException) Throwables.getRootCause(catchThrowable(() -> admit(token, client)))).reason();
+        return ((RelayException) Throwables.getRootCause(catchThrowable(() -> admit(token, client))))
+                .reason()
+                .code();
     }
 }

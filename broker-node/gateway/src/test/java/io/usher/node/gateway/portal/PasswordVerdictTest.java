@@ -15,6 +15,6 @@ class PasswordVerdictTest {
         PasswordVerdict verdict = PasswordVerdict.restricted("vera", restriction);
 
         assertThat(verdict.isWrong()).isTrue();
-        assertThat(((PortalException) verdict.person().cause()).reason()).isEqualTo(reason);
+        assertThat(((PortalException) verdict.person().cause()).reason().code()).isEqualTo(reason);
     }
 }

@@ -1,6 +1,6 @@
 package io.usher.node.api.application;
 
-import io.usher.core.decide.clone.CloneRules;
+import io.usher.core.decide.clone.Protection;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.host.HostId;
 import io.usher.core.model.pool.PoolId;
@@ -44,7 +44,7 @@ public record MissingApplications(TemplateCatalogs catalogs) implements FailureC
             return Optional.empty();
         }
         // The version on trial, as during a rollback, will have taken over by the next logon.
-        boolean isInNextSession = !CloneRules.isKept(view, clone)
+        boolean isInNextSession = Protection.fromDeletion(view, clone).yieldsToPool()
                 && rollout.current()
                         .flatMap(current -> has.apply(current.template()))
                         .orElse(false)

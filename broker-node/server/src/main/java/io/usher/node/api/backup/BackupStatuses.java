@@ -5,6 +5,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.backup.BackupState;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.configstore.ConfigStore;
 import io.usher.node.siteconfig.section.BackupSection;
 import io.usher.proto.v1.BackupStatus;
@@ -45,8 +46,10 @@ public final class BackupStatuses {
     }
 
     /** Warns of a site whose backups were turned off. */
-    public static List<String> warnings(BrokerView view) {
-        return isScheduled(view) ? List.of() : List.of("backups are not scheduled; run 'usher backup schedule'");
+    public static List<Problem> warnings(BrokerView view) {
+        return isScheduled(view)
+                ? List.of()
+                : List.of(new Problem("backups are not scheduled", "run 'usher backup schedule'"));
     }
 
     /** Returns the problems with the backups of the brokers that answered. */
@@ -65,14 +68,15 @@ public final class BackupStatuses {
             }
         }
         if (brokers.stream().anyMatch(broker -> broker.getBackups().getLacksPassphrase())) {
-            found.add(ConditionType.BACKUP_FAILING.of("backups lack the site's keys, because it has no passphrase for"
-                    + " them; run 'usher backup schedule'"));
+            found.add(ConditionType.BACKUP_FAILING.of(new Problem(
+                    "backups lack the site's keys, because it has no passphrase for" + " them",
+                    "run 'usher backup schedule'")));
         }
         if (holders.size() == 1
                 && brokers.size() > 1
                 && brokers.stream().noneMatch(broker -> broker.getBackups().getRunning())) {
-            found.add(ConditionType.REDUNDANCY.of(
-                    "only broker " + holders.get(0) + " reports a recent backup; copy it to another machine"));
+            found.add(ConditionType.REDUNDANCY.of(new Problem(
+                    "only broker " + holders.get(0) + " reports a recent backup", "copy it to another machine")));
         }
         return found;
     }
@@ -90,20 +94,21 @@ public final class BackupStatuses {
         return ConfigStore.withoutSecrets(view, BackupSection.SECTION).get(BackupSection.ENABLED);
     }
 
-    private static Optional<String> problem(String broker, BackupStatus backups) {
+    private static Optional<Problem> problem(String broker, BackupStatus backups) {
         String latest = backups.hasLatestTime()
                 ? "the latest backup of " + broker + " is from " + Timestamps.toString(backups.getLatestTime())
                 : broker + " has no backup yet";
         if (!backups.getError().isEmpty()) {
-            return Optional.of(latest + ", and its last attempt failed: " + backups.getError());
+            return Optional.of(new Problem(latest + ", and its last attempt failed: " + backups.getError(), ""));
         }
         if (backups.getOverdue() || backups.getCount() == 0) {
-            return Optional.of(latest + "; see 'usher backup list'");
+            return Optional.of(new Problem(latest, "see 'usher backup list'"));
         }
         if (backups.getOmittedFilesCount() > 0) {
-            return Optional.of("the backups of " + broker + " lack " + String.join(", ", backups.getOmittedFilesList())
-                    + ", which its gateway needs; give the user usher read access, or move the setting to"
-                    + " 'usher site config'");
+            return Optional.of(new Problem(
+                    "the backups of " + broker + " lack " + String.join(", ", backups.getOmittedFilesList())
+                            + ", which its gateway needs",
+                    "give the user usher read access, or move the setting to" + " 'usher site config'"));
         }
         return Optional.empty();
     }

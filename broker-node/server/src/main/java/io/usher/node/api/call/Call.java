@@ -11,6 +11,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.caller.CallOrigin;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.error.ApiException;
+import io.usher.node.api.error.RefusalAdvice;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.replication.Committed;
@@ -25,6 +26,7 @@ import io.usher.proto.v1.ResponseHeader;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -76,14 +78,25 @@ public final class Call {
 
     /** Commits a command; fails with {@link ApiException} when the core refuses it. */
     public CompletionStage<Committed> submit(Command command, String requestId) {
-        return submit(command, requestId(requestId)).thenApply(Call::accepted);
+        return submit(command, requestId(requestId)).thenCompose(this::acceptedOrAdvised);
+    }
+
+    private CompletionStage<Committed> acceptedOrAdvised(Committed committed) {
+        if (committed.reply() instanceof Refusal refusal && RefusalAdvice.dependsOnState(refusal)) {
+            return read(Freshness.LINEARIZABLE, view -> new RefusalAdvice(view, refusal).error())
+                    // The refusal stands, also if the site has just lost its primary.
+                    .handle((found, failure) -> {
+                        throw failure == null ? found.value() : ApiException.of(refusal);
+                    });
+        }
+        return CompletableFuture.completedStage(accepted(committed));
     }
 
     /** Commits a command that undoes a change; fails with {@link ApiException} when the core refuses it. */
     public CompletionStage<Committed> submitReverting(LogPosition change, Command command, String requestId) {
         Optional<Origin> who = origin().map(known -> known.reverting(change));
         return broker.submit(new Submission(command, Optional.of(requestId(requestId)), deadline, who))
-                .thenApply(Call::accepted);
+                .thenCompose(this::acceptedOrAdvised);
     }
 
     /** Returns the same call under another identity, for callers that authenticate without a certificate. */

@@ -1,6 +1,7 @@
 package io.usher.node.api.call;
 
 import io.usher.core.model.LogTime;
+import io.usher.node.condition.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -78,21 +79,25 @@ public final class ClockCheck {
      *
      * @param isPrimary only the primary speaks of log time, so that it is said once
      */
-    public synchronized List<String> warnings(boolean isPrimary) {
-        List<String> warnings = new ArrayList<>();
+    public synchronized List<Problem> warnings(boolean isPrimary) {
+        List<Problem> warnings = new ArrayList<>();
         Duration ahead = logTimeAhead();
         if (isPrimary && ahead.abs().compareTo(TOLERANCE) > 0) {
-            warnings.add("log time is " + apart(ahead) + " the clock of this broker, and schedules follow log time;"
-                    + " correct the clock if it is wrong, or else run 'usher cluster set-time'");
+            warnings.add(new Problem(
+                    "log time is " + apart(ahead) + " the clock of this broker, and schedules follow log time",
+                    "correct the clock if it is wrong, or else run 'usher cluster set-time'"));
         }
         int count = wrongClocks();
         wrong.entrySet().stream()
                 .limit(MAX_NAMED)
-                .forEach(machine -> warnings.add("the clock of " + machine.getKey() + " is "
-                        + apart(machine.getValue().ahead())
-                        + " that of this broker; synchronize both with NTP: certificates depend on it"));
+                .forEach(machine -> warnings.add(new Problem(
+                        "the clock of " + machine.getKey() + " is "
+                                + apart(machine.getValue().ahead())
+                                + " that of this broker",
+                        "synchronize both with NTP: certificates depend on it")));
         if (count > MAX_NAMED) {
-            warnings.add("the clocks of " + (count - MAX_NAMED) + " more hosts and gateways differ, too");
+            warnings.add(
+                    new Problem("the clocks of " + (count - MAX_NAMED) + " more hosts and gateways differ, too", ""));
         }
         return warnings;
     }

@@ -5,6 +5,7 @@ import io.usher.core.command.Refusal.Detail;
 import io.usher.node.api.error.ApiException;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.proto.v1.ErrorReason;
 import java.util.Collections;
 import java.util.List;
@@ -50,13 +51,13 @@ public final class HeapGuard {
         int used = percent;
         String full = "its heap is " + used + " % full";
         String remedy =
-                "; give it more memory (see Sizing in the manual), or stop the program that floods it with requests";
+                "give it more memory (see Sizing in the manual), or stop the program that floods it with requests";
         if (used >= REFUSE_PERCENT) {
-            return List.of(ConditionType.HEAP_FULL.of(full + ", so it refuses most assignments" + remedy));
+            return List.of(ConditionType.HEAP_FULL.of(new Problem(full + ", so it refuses most assignments", remedy)));
         }
         return used >= WARN_PERCENT
                 ? List.of(ConditionType.HEAP_LOW.of(
-                        full + ", and at " + REFUSE_PERCENT + " % it refuses assignments" + remedy))
+                        new Problem(full + ", and at " + REFUSE_PERCENT + " % it refuses assignments", remedy)))
                 : List.of();
     }
 }

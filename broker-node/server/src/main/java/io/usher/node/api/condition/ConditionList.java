@@ -33,7 +33,9 @@ public final class ConditionList {
 
     /** Returns the line for each text, once, after the names of the machines that report it. */
     public static List<String> messages(List<Condition> reported) {
-        return grouped(reported).stream().map(ConditionList::message).toList();
+        return grouped(reported).stream()
+                .map(same -> reporters(same) + same.getFirst().text())
+                .toList();
     }
 
     /**
@@ -49,20 +51,20 @@ public final class ConditionList {
                 .forEach(key -> seen.put(key, firstSeen.getOrDefault(key, now)));
         firstSeen = seen;
         return Stream.concat(
-                        derived.stream().map(one -> listed(List.of(one), one.text())),
-                        grouped(reported).stream().map(same -> listed(same, message(same))))
+                        derived.stream().map(one -> listed(List.of(one), "")),
+                        grouped(reported).stream().map(same -> listed(same, reporters(same))))
                 .sorted(Comparator.comparing(ListedCondition::type))
                 .toList();
     }
 
-    private ListedCondition listed(List<Condition> same, String message) {
+    private ListedCondition listed(List<Condition> same, String reporters) {
         Instant since = same.stream()
                 .map(Key::of)
                 .map(firstSeen::get)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         return new ListedCondition(
-                same.get(0), same.stream().map(Condition::subject).toList(), message, since);
+                same.get(0), same.stream().map(Condition::subject).toList(), reporters, since);
     }
 
     private static Collection<List<Condition>> grouped(List<Condition> reported) {
@@ -71,9 +73,9 @@ public final class ConditionList {
                 .values();
     }
 
-    private static String message(List<Condition> same) {
+    private static String reporters(List<Condition> same) {
         return same.stream()
                 .map(one -> one.subject().substring(one.subject().indexOf('/') + 1))
-                .collect(Collectors.joining(", ", "", ": " + same.get(0).text()));
+                .collect(Collectors.joining(", ", "", ": "));
     }
 }

@@ -3,6 +3,7 @@ package io.usher.node.api.condition;
 import io.usher.node.api.membership.ClusterSummary;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.wire.ConditionMessages;
 import io.usher.proto.v1.BrokerStatus;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ public record ReportedConditions(List<BrokerStatus> brokers) {
         for (BrokerStatus broker : brokers) {
             String name = "brokers/" + broker.getBroker();
             if (!broker.getError().isEmpty()) {
-                found.add(ConditionType.BROKER_UNREACHABLE.of(name, broker.getError()));
+                found.add(ConditionType.BROKER_UNREACHABLE.of(name, new Problem(broker.getError(), "")));
             } else {
                 reported(broker).filter(own -> own.subject().equals(name)).forEach(found::add);
             }
@@ -47,8 +48,8 @@ public record ReportedConditions(List<BrokerStatus> brokers) {
                 .toList();
         boolean isBare = !failed.isEmpty() && voters.size() - failed.size() == voters.size() / 2 + 1;
         return isBare && summary.hasQuorum()
-                ? List.of(ConditionType.NO_FAULT_TOLERANCE.of(
-                        "the site cannot lose another broker; repair or replace " + String.join(", ", failed)))
+                ? List.of(ConditionType.NO_FAULT_TOLERANCE.of(new Problem(
+                        "the site cannot lose another broker", "repair or replace " + String.join(", ", failed))))
                 : List.of();
     }
 

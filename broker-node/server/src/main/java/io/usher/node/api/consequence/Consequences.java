@@ -40,6 +40,7 @@ public final class Consequences {
         new ProtectionEffects(change, found).find();
         new AccessEffects(change, found).find();
         new KeyEffects(change, found).find();
+        new IneffectiveChanges(change, found).find();
         return found.list();
     }
 }

@@ -1,6 +1,7 @@
 package io.usher.node.api.consequence;
 
 import io.usher.core.decide.clone.CloneRules;
+import io.usher.core.decide.clone.Protection;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.pool.Pool;
@@ -68,7 +69,7 @@ record MachineEffects(Transition change, Findings found) {
         return view.pool(host.pool()).orElseThrow().settings().powerPolicy().resetAfterLogOff()
                 && host.machine().isPresent()
                 && host.power().orElseThrow().use() == MachineUse.USED
-                && !CloneRules.isKeptFromReset(view, host);
+                && Protection.fromReset(view, host).yieldsToPool();
     }
 
     private static boolean isBeingErased(Host host) {
@@ -93,7 +94,8 @@ record MachineEffects(Transition change, Findings found) {
     private void disposal(Pool pool) {
         found.add(DISPOSABLE, "pools/" + pool.id(), pool.id().value());
         clonesOf(pool).stream()
-                .filter(host -> isDisposable(host) && CloneRules.isKept(change.before(), host))
+                .filter(host -> isDisposable(host)
+                        && !Protection.fromDeletion(change.before(), host).yieldsToPool())
                 .forEach(host -> add(UNKEPT, host));
     }
 
@@ -132,7 +134,7 @@ record MachineEffects(Transition change, Findings found) {
     }
 
     private boolean isDisposable(Host host) {
-        return !CloneRules.isKept(change.after(), host);
+        return Protection.fromDeletion(change.after(), host).yieldsToPool();
     }
 
     private void add(Effect effect, Host host) {

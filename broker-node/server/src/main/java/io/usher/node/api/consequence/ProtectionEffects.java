@@ -10,6 +10,7 @@ import io.usher.node.siteconfig.section.BackupSection;
 import io.usher.node.siteconfig.section.HostAccountsSection;
 import io.usher.node.siteconfig.section.MailSection;
 import io.usher.node.siteconfig.section.OidcSection;
+import io.usher.node.wire.Plural;
 import io.usher.proto.v1.Consequence.Kind;
 import java.util.List;
 import java.util.Set;
@@ -25,8 +26,8 @@ record ProtectionEffects(Transition change, Findings found) {
             secondFactor(was.secondFactor(), is.secondFactor());
         }
         if (is.accessRecordRetentionDays() < was.accessRecordRetentionDays()) {
-            String text = "deletes the access record after " + is.accessRecordRetentionDays() + " days instead of "
-                    + was.accessRecordRetentionDays();
+            String text = "deletes the access record after " + Plural.of(is.accessRecordRetentionDays(), "day")
+                    + " instead of " + was.accessRecordRetentionDays();
             found.add(Effect.grave(Kind.KIND_RECORDS_DELETED, text), "access_record_retention_days", "");
         }
         weakens(

@@ -6,6 +6,7 @@ import io.usher.core.model.power.PowerFailure;
 import io.usher.core.model.power.Rollout;
 import io.usher.core.model.power.TemplateVersion;
 import io.usher.core.state.BrokerView;
+import io.usher.node.condition.Problem;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,28 +40,31 @@ public record CloneCounts(int machines, int outdated, int released, int onTrial)
     }
 
     /** Returns a sentence for each problem of the pool's template that needs an administrator. */
-    public List<String> warnings(Pool pool) {
+    public List<Problem> warnings(Pool pool) {
         Rollout rollout = pool.rollout();
-        List<String> warnings = new ArrayList<>();
+        List<Problem> warnings = new ArrayList<>();
         if (rollout.restored()) {
-            warnings.add("pool " + pool.id()
-                    + " creates and deletes no machines since the site was restored or rolled back;"
-                    + " run 'usher pool check " + pool.id() + "', then 'usher pool resume " + pool.id() + "'");
+            warnings.add(new Problem(
+                    "pool " + pool.id() + " creates and deletes no machines since the site was restored or rolled back",
+                    "run 'usher pool check " + pool.id() + "', then 'usher pool resume " + pool.id() + "'"));
         }
         rollout.inUse().filter(TemplateVersion::isFailing).forEach(version -> warnings.add(paused(pool, version)));
         if (rollout.trial().isPresent()
                 && onTrial == 0
                 && machines >= pool.settings().powerPolicy().machineLimit()) {
-            warnings.add("pool " + pool.id() + " has no room for a trial clone of "
-                    + rollout.trial().get().template()
-                    + "; raise --max-machines, or delete an empty machine with 'usher host reset'");
+            warnings.add(new Problem(
+                    "pool " + pool.id() + " has no room for a trial clone of "
+                            + rollout.trial().get().template(),
+                    "raise --max-machines, or delete an empty machine with 'usher host reset'"));
         }
         return warnings;
     }
 
-    private static String paused(Pool pool, TemplateVersion version) {
+    private static Problem paused(Pool pool, TemplateVersion version) {
         PowerFailure failure = version.failure().orElseThrow();
-        return "pool " + pool.id() + " has paused after " + failure.count() + " failed clones of " + version.template()
-                + ": " + failure.reason() + "; after a repair, run 'usher pool resume " + pool.id() + "'";
+        return new Problem(
+                "pool " + pool.id() + " has paused after " + failure.count() + " failed clones of " + version.template()
+                        + ": " + failure.reason(),
+                "after a repair, run 'usher pool resume " + pool.id() + "'");
     }
 }

@@ -13,11 +13,16 @@ final class ErrorTable {
     /**
      * One entry.
      *
-     * @param message what happened, why, and what to do; {key} is replaced by a detail
+     * @param message what happened, why, and what to do; {key} is replaced by a detail, and {key:thing} by so many
+     *     things
      * @param retryAfter when the same request may succeed, with another request id: for one id the answer stays the
      *     same
      */
-    record Row(Code code, String message, Optional<Duration> retryAfter) {}
+    record Row(Code code, String message, Optional<Duration> retryAfter) {
+        Row worded(String other) {
+            return new Row(code, other, retryAfter);
+        }
+    }
 
     private static final Map<ErrorReason, Row> ROWS = new EnumMap<>(ErrorReason.class);
 
@@ -64,8 +69,7 @@ final class ErrorTable {
         row(
                 "ETAG_MISMATCH",
                 Code.ABORTED,
-                "the object was changed since it was read: expected etag {expected}, found {found}; read it"
-                        + " again and repeat the change with its new etag");
+                "someone else has changed it since it was read; read it again, and repeat the change");
         row("TOO_LARGE", Code.INVALID_ARGUMENT, "the request is too large: {detail}; send less at a time");
         row("TOO_MANY", Code.RESOURCE_EXHAUSTED, "the limit of {bound} {kind} is reached; remove some first");
     }
@@ -154,7 +158,7 @@ final class ErrorTable {
         row(
                 "POOL_IN_USE",
                 Code.FAILED_PRECONDITION,
-                "pool {pool} has {hosts} hosts, {resources} resources and {schedules} schedules; remove them first");
+                "pool {pool} has {hosts:host}, {resources:resource} and {schedules:schedule}; remove them first");
     }
 
     private static void resources() {
@@ -186,7 +190,7 @@ final class ErrorTable {
         row(
                 "FOLDER_NOT_EMPTY",
                 Code.FAILED_PRECONDITION,
-                "folder {folder} has {folders} folders and {resources} resources in it; remove them first, or move them"
+                "folder {folder} has {folders:folder} and {resources:resource} in it; remove them first, or move them"
                         + " and give them its access rules");
         row(
                 "FOLDER_IN_ITSELF",
@@ -213,7 +217,7 @@ final class ErrorTable {
         row(
                 "TOO_FEW_OPEN_HOSTS",
                 Code.FAILED_PRECONDITION,
-                "this would leave {found} hosts open in pool {pool}; the minimum is {expected}; open another one first,"
+                "this would leave {found:host} open in pool {pool}; the minimum is {expected}; open another one first,"
                         + " or allow it");
         row("HOST_IS_LOST", Code.FAILED_PRECONDITION, "host {host} is lost; its agent has to register again");
         row(
@@ -260,12 +264,12 @@ final class ErrorTable {
         row(
                 "USER_LIMIT_REACHED",
                 Code.RESOURCE_EXHAUSTED,
-                "user {user} has {found} sessions, and the limit is {limit} ({kind}); end one or reconnect to it",
+                "user {user} has {found:session}, and the limit is {limit} ({kind}); end one or reconnect to it",
                 Duration.ofSeconds(5));
         row(
                 "RESOURCE_LIMIT_REACHED",
                 Code.RESOURCE_EXHAUSTED,
-                "{found} users are using resource {resource}, and the limit is {limit}; try again later",
+                "resource {resource} has {found:user}, and the limit is {limit}; try again later",
                 Duration.ofSeconds(5));
     }
 
@@ -273,7 +277,7 @@ final class ErrorTable {
         row(
                 "QUEUE_FULL",
                 Code.RESOURCE_EXHAUSTED,
-                "the queue of {queue} for resource {resource} is full ({bound} entries); try again later",
+                "the queue of {queue} for resource {resource} is full ({bound:entry}); try again later",
                 Duration.ofSeconds(5));
         row(
                 "NOT_WAITING",

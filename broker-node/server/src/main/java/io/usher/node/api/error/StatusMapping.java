@@ -1,5 +1,6 @@
 package io.usher.node.api.error;
 
+import com.google.common.primitives.Longs;
 import com.google.protobuf.Any;
 import com.google.rpc.BadRequest;
 import com.google.rpc.ErrorInfo;
@@ -22,6 +23,7 @@ import io.usher.node.replication.GroupChangeException;
 import io.usher.node.replication.ReplicationException;
 import io.usher.node.replication.ReplicationException.Meaning;
 import io.usher.node.wire.CallFailures;
+import io.usher.node.wire.Plural;
 import io.usher.node.wire.Sockets;
 import io.usher.proto.v1.ErrorReason;
 import java.time.Duration;
@@ -58,7 +60,7 @@ public final class StatusMapping {
 
     private static final int MAX_CONSEQUENCES = 8;
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z_]+)}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z_]+)(?::([a-z]+))?}");
     private static final Logger LOG = LoggerFactory.getLogger(StatusMapping.class);
 
     private StatusMapping() {}
@@ -82,7 +84,9 @@ public final class StatusMapping {
     public static StatusRuntimeException toStatus(Throwable failure) {
         Throwable cause = CallFailures.unwrap(failure);
         if (cause instanceof ApiException expected) {
-            return status(expected.reason(), expected.details(), List.of());
+            ErrorTable.Row row = ErrorTable.row(expected.reason());
+            return status(
+                    expected.reason(), expected.wording().map(row::worded).orElse(row), expected.details(), List.of());
         }
         if (cause instanceof InvalidFieldsException invalid) {
             return status(
@@ -281,7 +285,15 @@ public final class StatusMapping {
 
     private static StatusRuntimeException status(
             ErrorReason reason, List<Detail> details, List<FieldViolation> violations, Any... further) {
-        ErrorTable.Row row = ErrorTable.row(reason);
+        return status(reason, ErrorTable.row(reason), details, violations, further);
+    }
+
+    private static StatusRuntimeException status(
+            ErrorReason reason,
+            ErrorTable.Row row,
+            List<Detail> details,
+            List<FieldViolation> violations,
+            Any... further) {
         Map<String, String> metadata = metadata(details);
         com.google.rpc.Status.Builder status = com.google.rpc.Status.newBuilder()
                 .setCode(row.code().value())
@@ -329,9 +341,11 @@ public final class StatusMapping {
 
     /** Inserts the details; placeholders inside of a detail are not replaced. */
     private static String fill(String template, Map<String, String> metadata) {
-        String message = PLACEHOLDER
-                .matcher(template)
-                .replaceAll(found -> Matcher.quoteReplacement(metadata.getOrDefault(found.group(1), "?")));
+        String message = PLACEHOLDER.matcher(template).replaceAll(found -> {
+            String value = metadata.getOrDefault(found.group(1), "?");
+            Long count = found.group(2) == null ? null : Longs.tryParse(value);
+            return Matcher.quoteReplacement(count == null ? value : Plural.of(count, found.group(2)));
+        });
         return shortened(message, MAX_MESSAGE);
     }
 

@@ -8,6 +8,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -30,32 +31,36 @@ public final class GatewayWarnings {
                         gateway.state() == GatewayState.STOPPED ? " was stopped at " : " has not reported since ";
                 found.add(ConditionType.GATEWAY_DOWN.of(
                         name,
-                        "gateway " + gateway.id() + problem + second(gateway.since())
-                                + "; start it, or remove it with 'usher gateway remove " + gateway.id() + "'"));
+                        new Problem(
+                                "gateway " + gateway.id() + problem + second(gateway.since()),
+                                "start it, or remove it with 'usher gateway remove " + gateway.id() + "'")));
             }
             for (GatewayCertificate certificate : gateway.expiringCertificates(view.now())) {
                 found.add(ConditionType.CERTIFICATE.of(name, expiry(gateway, certificate, view.now())));
             }
             gateway.profile().sections().stream()
                     .filter(status -> gateway.isUp() && !status.problem().isEmpty())
-                    .map(status -> "gateway " + gateway.id() + " cannot apply the site's " + status.section()
-                            + " settings: " + status.problem())
+                    .map(status -> new Problem(
+                            "gateway " + gateway.id() + " cannot apply the site's " + status.section() + " settings: "
+                                    + status.problem(),
+                            ""))
                     .forEach(text -> found.add(ConditionType.SETTINGS_NOT_APPLIED.of(name, text)));
             if (GatewaySections.hasLostSignIn(view, gateway)) {
                 found.add(ConditionType.NO_SIGN_IN_METHOD.of(
                         name,
-                        "gateway " + gateway.id() + " has no sign-in method, since its file no longer sets one; "
-                                + ADD_METHOD));
+                        new Problem(
+                                "gateway " + gateway.id() + " has no sign-in method, since its file no longer sets one",
+                                ADD_METHOD)));
             }
         }
         if (GatewaySections.lacksSignIn(view)) {
-            found.add(ConditionType.NO_SIGN_IN_METHOD.of("no sign-in method is enabled; " + ADD_METHOD));
+            found.add(ConditionType.NO_SIGN_IN_METHOD.of(new Problem("no sign-in method is enabled", ADD_METHOD)));
         }
         found.addAll(SharedAddressStatus.of(view).conditions());
         return found;
     }
 
-    private static String expiry(Gateway gateway, GatewayCertificate certificate, LogTime now) {
+    private static Problem expiry(Gateway gateway, GatewayCertificate certificate, LogTime now) {
         String kind = switch (certificate.use()) {
             case CLIENT -> "client";
             case PORTAL -> "portal";
@@ -69,9 +74,11 @@ public final class GatewayWarnings {
                         + " install-certificate'";
             case ACME -> "see the gateway's log for why it is not renewed";
         };
-        return "the " + kind + " certificate of gateway " + gateway.id()
-                + (certificate.notAfter().isAfter(now) ? " expires at " : " expired at ")
-                + second(certificate.notAfter()) + "; " + advice;
+        return new Problem(
+                "the " + kind + " certificate of gateway " + gateway.id()
+                        + (certificate.notAfter().isAfter(now) ? " expires at " : " expired at ")
+                        + second(certificate.notAfter()),
+                advice);
     }
 
     private static Instant second(LogTime time) {

@@ -9,6 +9,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,9 +97,9 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
 
     public List<Condition> conditions() {
         if (address.isEmpty() && portals.size() > 1) {
-            return List.of(
-                    ConditionType.REDUNDANCY.of("the " + portals.size() + " portals share no address, so users are"
-                            + " cut off when theirs fails; set one with 'usher site set-address'"));
+            return List.of(ConditionType.REDUNDANCY.of(new Problem(
+                    "the " + portals.size() + " portals share no address, so users are" + " cut off when theirs fails",
+                    "set one with 'usher site set-address'")));
         }
         return address.filter(SharedAddress::isVirtualIp)
                 .map(present -> conditions("the virtual IP " + present.host()))
@@ -110,31 +111,34 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
         for (Gateway gateway : inState(VirtualIpState.FAILED)) {
             found.add(ConditionType.KEEPALIVED.of(
                     Names.of(gateway.id()),
-                    "gateway " + gateway.id() + " cannot take " + virtualIp + ": keepalived is not running;"
-                            + " install it there, or see 'journalctl -u usher-virtual-ip'"));
+                    new Problem(
+                            "gateway " + gateway.id() + " cannot take " + virtualIp + ": keepalived is not running",
+                            "install it there, or see 'journalctl -u usher-virtual-ip'")));
         }
         List<Gateway> holders = holders();
         List<Gateway> standbys = inState(VirtualIpState.STANDBY);
         List<Gateway> outside = inState(VirtualIpState.NONE);
         if (holders.isEmpty()) {
-            found.add(ConditionType.VIRTUAL_IP_UNAVAILABLE.of("no gateway holds " + virtualIp
-                    + "; start one in its subnet, or change it with 'usher site set-address'"));
+            found.add(ConditionType.VIRTUAL_IP_UNAVAILABLE.of(new Problem(
+                    "no gateway holds " + virtualIp,
+                    "start one in its subnet, or change it with 'usher site set-address'")));
         } else if (holders.size() > 1) {
-            found.add(ConditionType.VIRTUAL_IP_UNAVAILABLE.of(virtualIp + " is held by several gateways ("
-                    + ids(holders) + "); allow VRRP (IP protocol 112) between them, or use a load balancer"));
+            found.add(ConditionType.VIRTUAL_IP_UNAVAILABLE.of(new Problem(
+                    virtualIp + " is held by several gateways (" + ids(holders) + ")",
+                    "allow VRRP (IP protocol 112) between them, or use a load balancer")));
         } else if (standbys.isEmpty() && !outside.isEmpty()) {
-            found.add(ConditionType.REDUNDANCY.of(
+            found.add(ConditionType.REDUNDANCY.of(new Problem(
                     "no gateway can take over " + virtualIp + ": the other portals (" + ids(outside)
-                            + ") are in another subnet, or listen on one address only;"
-                            + " use a load balancer"));
+                            + ") are in another subnet, or listen on one address only",
+                    "use a load balancer")));
         }
         long ports = Stream.concat(holders.stream(), standbys.stream())
                 .map(SharedAddressStatus::port)
                 .distinct()
                 .count();
         if (ports > 1) {
-            found.add(ConditionType.REDUNDANCY.of(
-                    "the portals at " + virtualIp + " have different ports; give them the same portal.listen"));
+            found.add(ConditionType.REDUNDANCY.of(new Problem(
+                    "the portals at " + virtualIp + " have different ports", "give them the same portal.listen")));
         }
         return found;
     }

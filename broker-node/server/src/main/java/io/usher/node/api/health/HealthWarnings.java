@@ -5,9 +5,11 @@ import io.usher.core.model.health.HealthCause;
 import io.usher.core.model.host.Host;
 import io.usher.core.model.pool.Pool;
 import io.usher.core.state.BrokerView;
+import io.usher.node.api.error.Steps;
 import io.usher.node.api.mapping.HealthMapping;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,36 +28,37 @@ public final class HealthWarnings {
 
     /** Reads each host. */
     public static List<Condition> of(BrokerView view) {
-        Stream<String> pools = view.pools().stream()
+        Stream<Problem> pools = view.pools().stream()
                 .filter(view::failsOpen)
                 .filter(pool -> view.hostsOf(pool.id()).stream()
                         .anyMatch(host -> host.isReady()
                                 && !host.isHealthy()
                                 && host.health().isWorthTrying()))
-                .map(pool -> "most hosts of pool " + pool.id()
-                        + " are unhealthy, so they still get the users for whom no healthy host has a seat");
+                .map(pool -> new Problem(
+                        "most hosts of pool " + pool.id()
+                                + " are unhealthy, so they still get the users for whom no healthy host has a seat",
+                        ""));
         List<Condition> found = new ArrayList<>(ConditionType.HOST_UNHEALTHY.ofEach(
                 Stream.concat(byCause(view.hosts()).stream(), pools).toList()));
         List<Host> lost = view.hosts().stream().filter(Host::isLost).toList();
         if (!lost.isEmpty()) {
-            found.add(ConditionType.HOST_LOST.of(
-                    (lost.size() == 1 ? "host " + names(lost) + " is" : "hosts " + names(lost) + " are")
-                            + " lost; check the machine and 'systemctl status usher-agent',"
-                            + " or run 'usher host remove'"));
+            String subject = lost.size() == 1 ? "host " + names(lost) + " is" : "hosts " + names(lost) + " are";
+            found.add(ConditionType.HOST_LOST.of(new Problem(subject + " lost", remedyForLoss(view, lost.getFirst()))));
         }
         found.addAll(ConditionType.HOST_NEEDS_RESTART.ofEach(restarts(view)));
         view.pools().forEach(pool -> keptFiles(view, pool).ifPresent(found::add));
         return found;
     }
 
-    private static List<String> restarts(BrokerView view) {
+    private static List<Problem> restarts(BrokerView view) {
         List<Host> hosts = view.hosts().stream()
                 .filter(host -> host.isReady() && host.health().findings().restartNeeded())
                 .toList();
         return hosts.isEmpty()
                 ? List.of()
-                : List.of("xrdp on " + names(hosts) + " still runs code that an update has replaced;"
-                        + " a restart ends all desktops, so drain each host first, or schedule a reboot");
+                : List.of(new Problem(
+                        "xrdp on " + names(hosts) + " still runs code that an update has replaced",
+                        "a restart ends all desktops, so drain each host first, or schedule a reboot"));
     }
 
     private static Optional<Condition> keptFiles(BrokerView view, Pool pool) {
@@ -70,9 +73,11 @@ public final class HealthWarnings {
                 ? Optional.empty()
                 : Optional.of(ConditionType.LOCAL_HOMES.of(
                         "pools/" + pool.id(),
-                        "pool " + pool.id() + " does not delete or reset " + names(kept)
-                                + ", because users' files may be on their disks; save them and run 'usher host reset',"
-                                + " or run 'usher pool update " + pool.id() + " --disposable-homes true'"));
+                        new Problem(
+                                "pool " + pool.id() + " does not delete or reset " + names(kept)
+                                        + ", because users' files may be on their disks",
+                                "save them and run 'usher host reset'," + " or run 'usher pool update " + pool.id()
+                                        + " --disposable-homes true'")));
     }
 
     private static String names(List<Host> hosts) {
@@ -81,7 +86,7 @@ public final class HealthWarnings {
     }
 
     /** Returns one sentence for each cause, since many hosts may share one. */
-    public static List<String> byCause(Collection<Host> hosts) {
+    public static List<Problem> byCause(Collection<Host> hosts) {
         Map<HealthCause, List<Host>> unhealthy = hosts.stream()
                 .filter(host -> host.isReady() && !host.isHealthy())
                 .collect(Collectors.groupingBy(
@@ -89,13 +94,22 @@ public final class HealthWarnings {
         return unhealthy.values().stream().map(HealthWarnings::sentence).toList();
     }
 
-    private static String sentence(List<Host> hosts) {
+    private static Problem sentence(List<Host> hosts) {
         Host first = hosts.get(0);
         var problem = HealthMapping.toProto(first.health().problems().get(0), first);
         String names = names(hosts);
         String subject = hosts.size() == 1
                 ? "host " + names + " is unhealthy"
                 : "hosts " + names + " are unhealthy, for example " + first.id();
-        return subject + ": " + problem.getDetail() + "; " + problem.getRemedy();
+        return new Problem(subject + ": " + problem.getDetail(), problem.getRemedy());
+    }
+
+    private static String remedyForLoss(BrokerView view, Host host) {
+        String check = host.settings().agentlessAddress().isPresent()
+                ? "check the machine and its Remote Desktop"
+                : "check the machine and 'systemctl status usher-agent'";
+        return host.isFromTemplate()
+                ? check + ", or to delete " + host.id() + " with its files, " + Steps.toErase(view, host)
+                : check + ", or run 'usher host remove " + host.id() + "'";
     }
 }

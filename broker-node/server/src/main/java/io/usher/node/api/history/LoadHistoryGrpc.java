@@ -72,8 +72,9 @@ public final class LoadHistoryGrpc extends LoadHistoryServiceGrpc.LoadHistorySer
 
     /** Adds the present state to the history, on the given thread. */
     public void sample(Executor thread) {
+        // After a restart, a stale read would meet the past sessions of the log that is being replayed.
         var _ = calls.open(TICK)
-                .read(Freshness.STALE, view -> Reading.of(view.hosts(), view))
+                .read(Freshness.LINEARIZABLE, view -> Reading.of(view.hosts(), view))
                 .thenAcceptAsync(found -> add(found.value()), thread)
                 .whenComplete((done, failure) -> {
                     if (failure != null) {

@@ -139,7 +139,7 @@ public final class HostMapping {
                 .setLogonControl(CONTROLS.toProto(host.settings().logonControl()))
                 .setState(state(host))
                 .setStateTime(Times.of(host.status().since()))
-                .setEndpoint(host.registration().endpoint())
+                .setEndpoint(host.endpoint().orElse(""))
                 .setIncarnation(host.incarnation().toString())
                 .setLoad(CounterMapping.toProto(host.status().load()))
                 .addAllRoutes(RouteMapping.toProto(host.settings().routes()))

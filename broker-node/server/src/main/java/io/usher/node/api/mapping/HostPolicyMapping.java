@@ -9,7 +9,6 @@ import io.usher.core.model.host.SettingOrigin;
 import io.usher.core.model.pool.SessionTimeouts;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.proto.v1.EffectiveSetting;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -72,15 +71,8 @@ public final class HostPolicyMapping {
         return checks.check(
                 field,
                 () -> set.map(Times::duration)
-                        .map(HostPolicyMapping::wholeSeconds)
+                        .map(time -> OptionalInt.of(SessionTimeouts.require("the timeout", time)))
                         .orElse(OptionalInt.empty()));
-    }
-
-    private static OptionalInt wholeSeconds(java.time.Duration time) {
-        if (!time.truncatedTo(ChronoUnit.SECONDS).equals(time) || time.abs().toSeconds() > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("must be whole seconds up to 30 days, found " + time);
-        }
-        return new SessionTimeouts(OptionalInt.of((int) time.toSeconds()), OptionalInt.empty()).lingerSeconds();
     }
 
     /** Writes the settings that are set. */

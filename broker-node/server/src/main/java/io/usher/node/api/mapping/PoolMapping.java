@@ -24,6 +24,7 @@ import io.usher.core.state.BrokerView;
 import io.usher.node.api.counts.PoolCounts;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.field.InvalidFieldsException;
+import io.usher.node.condition.Problem;
 import io.usher.proto.v1.ControlPoolLogonsRequest;
 import io.usher.proto.v1.CreatePoolRequest;
 import java.time.Duration;
@@ -214,7 +215,9 @@ public final class PoolMapping {
                     .setOutdatedCount(counted.clones().outdated())
                     .setReleasedCount(counted.clones().released())
                     .setTrialCount(counted.clones().onTrial())
-                    .addAllWarnings(counted.clones().warnings(counted.pool()));
+                    .addAllWarnings(counted.clones().warnings(counted.pool()).stream()
+                            .map(Problem::toString)
+                            .toList());
         }
         return builder.build();
     }

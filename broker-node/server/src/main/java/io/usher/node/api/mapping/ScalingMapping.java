@@ -21,20 +21,31 @@ public final class ScalingMapping {
      */
     static Supplier<AutoscalePolicy> policy(FieldChecks checks, io.usher.proto.v1.Pool pool) {
         AutoscalePolicy none = AutoscalePolicy.NONE;
+        int up = pool.getScaleUpPercent() == 0 ? none.scaleUpPercent() : pool.getScaleUpPercent();
+        int down = pool.hasScaleDownPercent() ? pool.getScaleDownPercent() : none.scaleDownPercent();
+        int max = pool.getAutoscaleMaxHosts();
+        checks.check("pool.autoscale_max_hosts", () -> new AutoscalePolicy(0, max, 1, 0, Duration.ZERO));
+        checks.check("pool.scale_up_percent", () -> new AutoscalePolicy(0, 0, up, 0, Duration.ZERO));
         Supplier<Duration> hold = checks.check(
                 "pool.scale_hold_time",
-                () -> pool.hasScaleHoldTime() ? Times.duration(pool.getScaleHoldTime()) : none.holdTime());
+                () -> new AutoscalePolicy(
+                                0,
+                                0,
+                                1,
+                                0,
+                                pool.hasScaleHoldTime() ? Times.duration(pool.getScaleHoldTime()) : none.holdTime())
+                        .holdTime());
         if (!checks.passed()) {
             return () -> none;
         }
-        return checks.check(
-                "pool.autoscale_max_hosts",
-                () -> new AutoscalePolicy(
-                        pool.getAutoscaleMinHosts(),
-                        pool.getAutoscaleMaxHosts(),
-                        pool.getScaleUpPercent() == 0 ? none.scaleUpPercent() : pool.getScaleUpPercent(),
-                        pool.hasScaleDownPercent() ? pool.getScaleDownPercent() : none.scaleDownPercent(),
-                        hold.get()));
+        // The range of each of these depends on a field above.
+        checks.check("pool.scale_down_percent", () -> new AutoscalePolicy(0, 0, up, down, Duration.ZERO));
+        checks.check(
+                "pool.autoscale_min_hosts",
+                () -> new AutoscalePolicy(pool.getAutoscaleMinHosts(), max, 1, 0, Duration.ZERO));
+        return checks.passed()
+                ? () -> new AutoscalePolicy(pool.getAutoscaleMinHosts(), max, up, down, hold.get())
+                : () -> none;
     }
 
     static void fill(AutoscalePolicy policy, io.usher.proto.v1.Pool.Builder builder) {

@@ -9,6 +9,7 @@ import io.usher.core.model.schedule.ScheduleProgress;
 import io.usher.core.model.schedule.ScheduleSettings;
 import io.usher.node.primary.CronDayWarning;
 import io.usher.node.primary.Recurrence;
+import io.usher.node.wire.Plural;
 import io.usher.proto.v1.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ public record ScheduleOutlook(LogTime now, int minOpenHosts, int openHosts) {
         List<String> warnings = new ArrayList<>();
         List<Timestamp> starts = List.of();
         try {
-            starts = starts(proto);
+            starts = starts(proto, schedule.settings());
             if (starts.isEmpty() && schedule.settings().once().isEmpty()) {
                 warnings.add("it never starts: no month has such a day");
             }
@@ -89,8 +90,8 @@ public record ScheduleOutlook(LogTime now, int minOpenHosts, int openHosts) {
                 .map(batch -> "in batch " + batch.number() + " ")
                 .orElse("");
         if (progress.stepsDone() < steps || progress.batch().isEmpty()) {
-            return where + "after " + progress.stepsDone() + " of " + steps
-                    + " steps: too few hosts would have stayed open, or the site was restored from a backup";
+            return where + "after " + progress.stepsDone() + " of " + Plural.of(steps, "step")
+                    + ": too few hosts would have stayed open, or the site was restored from a backup";
         }
         ScheduleBatch batch = progress.batch().get();
         String missing = batch.hosts().stream().map(HostId::value).collect(Collectors.joining(", "));
@@ -100,11 +101,11 @@ public record ScheduleOutlook(LogTime now, int minOpenHosts, int openHosts) {
                         : missing + " did not come back in time; see 'usher host list' and 'usher action list'");
     }
 
-    private List<Timestamp> starts(Schedule schedule) {
+    private List<Timestamp> starts(Schedule schedule, ScheduleSettings settings) {
         if (schedule.hasStartTime()) {
             boolean isBegun = schedule.hasLatestStartTime()
                     && Timestamps.compare(schedule.getLatestStartTime(), schedule.getStartTime()) >= 0;
-            return isBegun || isTooLate(schedule) ? List.of() : List.of(schedule.getStartTime());
+            return isBegun || hasPassed(settings, now) ? List.of() : List.of(schedule.getStartTime());
         }
         LogTime latest = Times.time(schedule.getLatestStartTime());
         return Recurrence.parse(schedule.getRecurrence(), schedule.getTimeZone()).next(now.max(latest), STARTS).stream()
@@ -112,9 +113,10 @@ public record ScheduleOutlook(LogTime now, int minOpenHosts, int openHosts) {
                 .toList();
     }
 
-    private boolean isTooLate(Schedule schedule) {
-        Duration untilFirstStep = Times.duration(schedule.getSteps(0).getOffset());
+    /** Whether it has a single start, for whose first step it is too late. */
+    public static boolean hasPassed(ScheduleSettings settings, LogTime now) {
+        Duration untilFirstStep = settings.steps().getFirst().offset();
         Duration max = untilFirstStep.isNegative() ? LATEST : LATEST.plus(untilFirstStep);
-        return now.isAfter(Times.time(schedule.getStartTime()).plus(max));
+        return settings.once().filter(start -> now.isAfter(start.plus(max))).isPresent();
     }
 }

@@ -7,6 +7,7 @@ import io.usher.node.api.error.ApiException;
 import io.usher.node.api.error.StatusMapping;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReplicatedBroker;
 import io.usher.node.wire.CallFailures;
@@ -126,22 +127,23 @@ public final class AutomaticUpgrade {
     }
 
     /** Above the floor, brokers that have yet to be upgraded are no fault: {@link UnfinishedUpgrade} lists them. */
-    private static Optional<String> obstacle(FeatureLevel wanted, ApiException refusal) {
+    private static Optional<Problem> obstacle(FeatureLevel wanted, ApiException refusal) {
         if (isOfBackup(refusal)) {
-            return Optional.of(StatusMapping.explain(refusal).message());
+            return Optional.of(new Problem(StatusMapping.explain(refusal).message(), ""));
         }
         if (refusal.reason() == ErrorReason.ERROR_REASON_LAST_ADMINISTRATOR) {
-            return Optional.of(
-                    "the upgrade cannot finish, because only machines have the role admin, and would lose it;"
-                            + " grant it to a person with 'usher role grant admin IDENTITY'");
+            return Optional.of(new Problem(
+                    "the upgrade cannot finish, because only machines have the role admin, and would lose it",
+                    "grant it to a person with 'usher role grant admin IDENTITY'"));
         }
         return refusal.details().stream()
                 .filter(detail ->
                         wanted.equals(FeatureLevel.FLOOR) && detail.key().equals(SiteUpgrade.HOLDERS))
                 .findFirst()
-                .map(holders -> "this broker serves nobody until all brokers answer and run release 1.0.0 or later,"
-                        + " and waits for " + holders.value() + "; start and upgrade these now, or remove them, or"
-                        + " install 1.0.0 on all brokers first");
+                .map(holders -> new Problem(
+                        "this broker serves nobody until all brokers answer and run release 1.0.0 or later,"
+                                + " and waits for " + holders.value(),
+                        "start and upgrade these now, or remove them, or" + " install 1.0.0 on all brokers first"));
     }
 
     private static boolean isOfBackup(ApiException refusal) {

@@ -6,6 +6,7 @@ import io.usher.core.model.host.Host;
 import io.usher.core.state.BrokerView;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.telemetry.BuildVersion;
 import io.usher.proto.v1.BrokerStatus;
 import java.util.List;
@@ -58,7 +59,8 @@ public record UnfinishedUpgrade(FeatureLevel level, List<String> stragglers) {
         }
         String named = String.join(", ", all.subList(0, Math.min(all.size(), MAX_NAMED)))
                 + (all.size() > MAX_NAMED ? " and " + (all.size() - MAX_NAMED) + " more" : "");
-        return List.of(ConditionType.UPGRADE_UNFINISHED.of("the upgrade to " + BuildVersion.text() + " waits for "
-                + named + "; install it there" + (older.isEmpty() ? ", or finish now with 'usher site upgrade'" : "")));
+        return List.of(ConditionType.UPGRADE_UNFINISHED.of(new Problem(
+                "the upgrade to " + BuildVersion.text() + " waits for " + named,
+                "install it there" + (older.isEmpty() ? ", or finish now with 'usher site upgrade'" : ""))));
     }
 }

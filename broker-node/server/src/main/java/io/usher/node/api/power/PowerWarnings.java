@@ -6,9 +6,13 @@ import io.usher.core.model.power.HostPower;
 import io.usher.core.model.power.Machine;
 import io.usher.core.model.power.PowerAction;
 import io.usher.core.model.power.PowerCause;
+import io.usher.core.model.power.PowerFailure;
 import io.usher.core.model.power.PowerState;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.counts.CloneCounts;
+import io.usher.node.api.error.Steps;
+import io.usher.node.condition.Problem;
+import io.usher.node.wire.EnumWords;
 import io.usher.proto.v1.BrokerStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +25,7 @@ import java.util.stream.Stream;
  * @param failures a sentence for each of the first failed machines
  * @param drivers names of the drivers that hosts use
  */
-public record PowerWarnings(List<String> failures, List<String> drivers) {
+public record PowerWarnings(List<Problem> failures, List<String> drivers) {
 
     /** A hypervisor that is down fails all of its machines. */
     private static final int MAX_FAILURES = 3;
@@ -37,17 +41,17 @@ public record PowerWarnings(List<String> failures, List<String> drivers) {
                 .filter(host -> host.powerState() == PowerState.FAILED || isOffAfterFailedStart(host))
                 .filter(host -> !isFailedClone(host))
                 .toList();
-        List<String> failures = new ArrayList<>();
+        List<Problem> failures = new ArrayList<>();
         failed.stream()
                 .limit(MAX_FAILURES)
                 .forEach(host -> host.power().flatMap(HostPower::failure).ifPresent(failure -> {
                     String verb = failure.action().name().toLowerCase(Locale.ROOT);
-                    String command = failure.action() == PowerAction.DELETE ? "reset" : verb;
-                    failures.add("host " + host.id() + " failed to " + verb + ": " + failure.reason()
-                            + "; try again with 'usher host " + command + " " + host.id() + "'");
+                    failures.add(new Problem(
+                            "host " + host.id() + " failed to " + verb + ": " + failure.reason(),
+                            remedy(view, host, failure)));
                 }));
         if (failed.size() > MAX_FAILURES) {
-            failures.add(failed.size() + " machines have failed in all; see 'usher host list -o wide'");
+            failures.add(new Problem(failed.size() + " machines have failed in all", "see 'usher host list -o wide'"));
         }
         view.pools().stream()
                 .filter(pool -> pool.versions().isPresent())
@@ -61,6 +65,16 @@ public record PowerWarnings(List<String> failures, List<String> drivers) {
                         .distinct()
                         .sorted()
                         .toList());
+    }
+
+    private static String remedy(BrokerView view, Host host, PowerFailure failure) {
+        if (host.isFromTemplate() && failure.reason().equals(PowerFailure.GONE)) {
+            return "unless you can restore it at the hypervisor, " + Steps.toErase(view, host);
+        }
+        String command = failure.action() == PowerAction.DELETE
+                ? "reset"
+                : EnumWords.ofConstant(failure.action().name());
+        return "try again with 'usher host " + command + " " + host.id() + "'";
     }
 
     /** Its pool replaces it, and has a warning of its own if that keeps failing. */
@@ -79,14 +93,15 @@ public record PowerWarnings(List<String> failures, List<String> drivers) {
     }
 
     /** Returns one sentence for each problem, including brokers that could not call a driver as the primary. */
-    public List<String> with(List<BrokerStatus> brokers) {
-        Stream<String> missing = brokers.stream()
+    public List<Problem> with(List<BrokerStatus> brokers) {
+        Stream<Problem> missing = brokers.stream()
                 .filter(broker -> broker.getError().isEmpty())
                 .flatMap(broker -> drivers.stream()
                         .filter(driver -> !broker.getPowerDriversList().contains(driver))
-                        .map(driver -> "broker " + broker.getBroker() + " lacks the power driver " + driver
-                                + ", which hosts use; add it to power.drivers in its"
-                                + " configuration file and restart it"));
+                        .map(driver -> new Problem(
+                                "broker " + broker.getBroker() + " lacks the power driver " + driver
+                                        + ", which hosts use",
+                                "add it to power.drivers in its" + " configuration file and restart it")));
         return Stream.concat(failures.stream(), missing).toList();
     }
 }

@@ -3,6 +3,7 @@ package io.usher.node.api.report;
 import io.grpc.stub.StreamObserver;
 import io.usher.core.command.Refusal.Detail;
 import io.usher.core.model.LogPosition;
+import io.usher.core.model.security.KnownGroups;
 import io.usher.core.model.security.Role;
 import io.usher.core.state.BrokerView;
 import io.usher.node.accessrecord.AccessEvent;
@@ -13,8 +14,9 @@ import io.usher.node.accessrecord.EventPosition;
 import io.usher.node.accessrecord.Gap;
 import io.usher.node.accessrecord.RecordReader;
 import io.usher.node.accessrecord.RecordReader.EventPage;
+import io.usher.node.accessrecord.RowKeys;
+import io.usher.node.accessrecord.RowKeys.Grouping;
 import io.usher.node.accessrecord.Totals;
-import io.usher.node.accessrecord.Totals.Grouping;
 import io.usher.node.api.call.Call;
 import io.usher.node.api.call.Calls;
 import io.usher.node.api.call.Page;
@@ -25,6 +27,7 @@ import io.usher.node.api.error.ApiException;
 import io.usher.node.api.field.FieldChecks;
 import io.usher.node.api.mapping.EnumMapping;
 import io.usher.node.api.mapping.Names;
+import io.usher.node.replication.Freshness;
 import io.usher.node.replication.ReadResult;
 import io.usher.proto.v1.ErrorReason;
 import io.usher.proto.v1.ListAccessEventsRequest;
@@ -161,21 +164,31 @@ public final class ReportGrpc extends ReportServiceGrpc.ReportServiceImplBase {
             Supplier<Grouping> grouping = checks.check("grouping", () -> grouping(request));
             ZoneId zone = checks.required("time_zone", () -> ReportMapping.zone(request.getTimeZone()));
             Scope scope = new Scope(filter.get(), EventPosition.endOf(0), request.getConsistency());
-            return read(call, scope, (reader, header, gaps) -> {
-                Totals totals = new Totals(grouping.get(), scope.filter().names(), zone, page.after(), page.size());
-                reader.count(scope.filter(), totals, call.deadline());
-                List<Totals.Row> rows = totals.rows();
-                return ListAccessTotalsResponse.newBuilder()
-                        .setHeader(header)
-                        .addAllTotals(rows.stream().map(ReportMapping::toProto).toList())
-                        .setNextPageToken(
-                                totals.hasMore()
-                                        ? token(page, rows.get(rows.size() - 1).key())
-                                        : "")
-                        .setOmissions(ReportMapping.omissions(gaps, reader))
-                        .build();
-            });
+            return call.read(Freshness.STALE, view -> memberships(view, grouping.get()))
+                    .thenApply(
+                            known -> new RowKeys(grouping.get(), scope.filter().names(), zone, known.value()))
+                    .thenApply(keys -> new Totals(keys, scope.filter(), page.after(), page.size()))
+                    .thenCompose(totals -> read(call, scope, (reader, header, gaps) -> {
+                        reader.count(totals, call.deadline());
+                        return totals(totals, page)
+                                .setHeader(header)
+                                .setOmissions(ReportMapping.omissions(gaps, reader))
+                                .build();
+                    }));
         });
+    }
+
+    private static List<KnownGroups> memberships(BrokerView view, Grouping grouping) {
+        return grouping == Grouping.GROUP
+                ? List.copyOf(view.security().knownGroups().all())
+                : List.of();
+    }
+
+    private static ListAccessTotalsResponse.Builder totals(Totals totals, Page page) {
+        List<Totals.Row> rows = totals.rows();
+        return ListAccessTotalsResponse.newBuilder()
+                .addAllTotals(rows.stream().map(ReportMapping::toProto).toList())
+                .setNextPageToken(totals.hasMore() ? token(page, rows.getLast().key()) : "");
     }
 
     /** Monitoring has the role auditor, and must not learn who worked when. */
@@ -192,7 +205,8 @@ public final class ReportGrpc extends ReportServiceGrpc.ReportServiceImplBase {
 
     private static Grouping grouping(ListAccessTotalsRequest request) {
         Grouping grouping = GROUPINGS.toCore(request.getGrouping());
-        if (grouping == Grouping.USER && request.getWithoutNames()) {
+        // On Linux, each user has a group of the same name.
+        if ((grouping == Grouping.USER || grouping == Grouping.GROUP) && request.getWithoutNames()) {
             throw new IllegalArgumentException("must be resource, host or day in a report without names");
         }
         return grouping;

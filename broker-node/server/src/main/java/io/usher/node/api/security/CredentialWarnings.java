@@ -5,6 +5,7 @@ import io.usher.core.model.LogTime;
 import io.usher.core.model.security.CredentialKey;
 import io.usher.core.model.security.ProgramCredential;
 import io.usher.core.state.BrokerView;
+import io.usher.node.condition.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -18,7 +19,7 @@ public final class CredentialWarnings {
     private CredentialWarnings() {}
 
     /** Returns one sentence for each such credential. */
-    public static List<String> of(BrokerView view, LogTime now) {
+    public static List<Problem> of(BrokerView view, LogTime now) {
         return view.roles().credentials().stream()
                 .filter(credential -> isDue(credential, now))
                 .map(credential -> warning(credential, now))
@@ -31,10 +32,11 @@ public final class CredentialWarnings {
         return !credential.current().isValid(now.plus(notice));
     }
 
-    private static String warning(ProgramCredential credential, LogTime now) {
+    private static Problem warning(ProgramCredential credential, LogTime now) {
         CredentialKey key = credential.current();
-        return "credential " + credential.id() + (key.isValid(now) ? " expires at " : " expired at ")
-                + Instant.ofEpochMilli(key.expires().epochMillis()).truncatedTo(ChronoUnit.SECONDS)
-                + "; run 'usher credential rotate " + credential.id() + "' and install the new files, or revoke it";
+        return new Problem(
+                "credential " + credential.id() + (key.isValid(now) ? " expires at " : " expired at ")
+                        + Instant.ofEpochMilli(key.expires().epochMillis()).truncatedTo(ChronoUnit.SECONDS),
+                "run 'usher credential rotate " + credential.id() + "' and install the new files, or revoke it");
     }
 }

@@ -4,6 +4,7 @@ import io.usher.core.model.security.NameForm;
 import io.usher.core.model.security.SiteDomain;
 import io.usher.core.model.security.UserDomains;
 import io.usher.core.state.BrokerView;
+import io.usher.node.condition.Problem;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,7 +15,7 @@ final class DomainWarnings {
     private DomainWarnings() {}
 
     /** Warns if no user of the provider has an account whose name lacks a domain. Keeping domains ends the warning. */
-    static List<String> of(BrokerView view) {
+    static List<Problem> of(BrokerView view) {
         NameForm names = view.names();
         List<String> ofProvider = view.config().values("sign-in.oidc.domains").stream()
                 .flatMap(domain -> SiteDomain.of(domain, "").stream())
@@ -27,9 +28,10 @@ final class DomainWarnings {
                         .anyMatch(domain -> names.user("user@" + domain).equals("user"))) {
             return List.of();
         }
-        return List.of("the provider's users of " + ofProvider.getFirst()
-                + " do not get the accounts, desktops and roles of the same names " + where(names.domains())
-                + "; if those are the same people, run " + commandToJoin(ofProvider.getFirst(), names.domains()));
+        return List.of(new Problem(
+                "the provider's users of " + ofProvider.getFirst()
+                        + " do not get the accounts, desktops and roles of the same names " + where(names.domains()),
+                "if those are the same people, run " + commandToJoin(ofProvider.getFirst(), names.domains())));
     }
 
     /** Names the place of the users who have no domain in their names. */

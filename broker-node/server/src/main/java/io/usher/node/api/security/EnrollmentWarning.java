@@ -3,6 +3,7 @@ package io.usher.node.api.security;
 import io.usher.core.model.LogTime;
 import io.usher.core.state.BrokerView;
 import io.usher.node.api.report.UserGrpc;
+import io.usher.node.condition.Problem;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -34,13 +35,14 @@ record EnrollmentWarning(Optional<LogTime> end, LogTime now, List<String> users)
         return users.isEmpty() && end.filter(time -> !time.isAfter(now)).isPresent();
     }
 
-    String text() {
+    Problem text() {
         String start = end.map(time ->
                         "from " + Instant.ofEpochMilli(time.epochMillis()).truncatedTo(ChronoUnit.SECONDS))
                 .orElse("from 14 days after the upgrade");
-        return start + ", a password alone no longer enrolls a second factor" + affected()
-                + "; send such users the link from 'usher second-factor reset NAME', or run"
-                + " 'usher site config set security.enroll-until=DATE'";
+        return new Problem(
+                start + ", a password alone no longer enrolls a second factor" + affected(),
+                "send such users the link from 'usher second-factor reset NAME', or run"
+                        + " 'usher site config set security.enroll-until=DATE'");
     }
 
     private String affected() {

@@ -4,6 +4,7 @@ import io.usher.core.model.security.Enrollment;
 import io.usher.core.model.security.JoinPurpose;
 import io.usher.core.model.security.RevokedHolder;
 import io.usher.core.state.BrokerView;
+import io.usher.node.condition.Problem;
 import io.usher.node.pki.SiteAuthority;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,22 +19,27 @@ record LockedOutMachines(BrokerView view) {
     private static final int NAMED = 5;
 
     /** Leaves out what an administrator has retired: removed hosts and revoked gateways. */
-    List<String> warnings() {
+    List<Problem> warnings() {
         Set<String> hosts = view.hosts().stream().map(host -> host.id().value()).collect(Collectors.toSet());
-        List<String> warnings = new ArrayList<>();
+        List<Problem> warnings = new ArrayList<>();
         names(JoinPurpose.HOST, host -> hosts.contains(host.name()) && isRevoked(host))
-                .ifPresent(names -> warnings.add("hosts with a revoked certificate: " + names + "; run 'usher host"
-                        + " join' there with a token from 'usher token create host', or 'usher host remove'"));
+                .ifPresent(names -> warnings.add(new Problem(
+                        "hosts with a revoked certificate: " + names,
+                        "run 'usher host"
+                                + " join' there with a token from 'usher token create host', or 'usher host remove'")));
         names(JoinPurpose.HOST, host -> hosts.contains(host.name()) && hasExpired(host))
-                .ifPresent(names -> warnings.add(expired("host", names) + "'usher host remove'"));
+                .ifPresent(names -> warnings.add(expired("host", names, "host remove")));
         names(JoinPurpose.GATEWAY, this::hasExpired)
-                .ifPresent(names -> warnings.add(expired("gateway", names) + "'usher certificate revoke gateway'"));
+                .ifPresent(names -> warnings.add(expired("gateway", names, "certificate revoke gateway")));
         return warnings;
     }
 
-    private static String expired(String kind, String names) {
-        return kind + "s with an expired certificate: " + names + "; start them, and where one does not come back, run"
-                + " 'usher " + kind + " join' with a token from 'usher token create " + kind + "'; retire one with ";
+    private static Problem expired(String kind, String names, String retirement) {
+        return new Problem(
+                kind + "s with an expired certificate: " + names,
+                "start them, and where one does not come back, run" + " 'usher " + kind
+                        + " join' with a token from 'usher token create " + kind + "'; retire one with 'usher "
+                        + retirement + "'");
     }
 
     private boolean isRevoked(Enrollment machine) {

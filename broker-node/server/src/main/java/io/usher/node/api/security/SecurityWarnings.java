@@ -4,6 +4,7 @@ import io.usher.core.model.security.Role;
 import io.usher.core.state.BrokerView;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,12 +22,14 @@ public final class SecurityWarnings {
         return found;
     }
 
-    private static List<String> settings(BrokerView view) {
-        List<String> warnings = new ArrayList<>(DomainWarnings.of(view));
+    private static List<Problem> settings(BrokerView view) {
+        List<Problem> warnings = new ArrayList<>(DomainWarnings.of(view));
         if (view.roles().rolesOf(List.of("ou:gateways")).contains(Role.PORTAL)) {
-            warnings.add("every gateway has the role portal, and so can sign in as any user; run 'usher role grant"
-                    + " portal cn:NAME' for each existing portal, 'usher role grant portal ou:portals' for new"
-                    + " ones, and then 'usher role revoke portal ou:gateways'");
+            warnings.add(new Problem(
+                    "every gateway has the role portal, and so can sign in as any user",
+                    "run 'usher role grant"
+                            + " portal cn:NAME' for each existing portal, 'usher role grant portal ou:portals' for new"
+                            + " ones, and then 'usher role revoke portal ou:gateways'"));
         }
 
         return warnings;

@@ -12,6 +12,7 @@ import io.usher.node.replication.Freshness;
 import io.usher.node.wire.CallFailures;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -30,28 +31,32 @@ public record SignInUse(Calls calls) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /**
-     * Records what is due.
-     *
-     * @param isUse whether the person caused the request
-     * @param canCheck whether the caller is ready to check the account
-     * @return the credential if the caller has to check the account now; otherwise empty
-     */
-    public CompletionStage<String> record(SignIn signIn, boolean isUse, boolean canCheck) {
-        if (signIn.status().isEmpty() || signIn.claims().passwordExpired()) {
-            return CompletableFuture.completedFuture("");
-        }
-        SignInStatus status = signIn.status().get();
+    /** Records that the person has caused a request, unless that was done lately. */
+    public CompletionStage<?> recordUse(SignIn signIn) {
         LogTime now = calls.logTime();
-        CompletionStage<Boolean> used = calls.open(TIMEOUT)
+        return calls.open(TIMEOUT)
                 .read(
                         Freshness.STALE,
-                        view -> isUse && !status.used().plus(unrecorded(view)).isAfter(now))
-                .thenCompose(isDue -> submitIf(isDue.value(), signIn, Step.USE));
-        boolean isCheckDue =
-                canCheck && !status.credential().isEmpty() && !status.checkDue().isAfter(now);
-        return submitIf(isCheckDue, signIn, Step.CLAIM_CHECK)
-                .thenCombine(used, (isClaimed, isUsed) -> isClaimed ? status.credential() : "");
+                        view -> status(signIn)
+                                .filter(known ->
+                                        !known.used().plus(unrecorded(view)).isAfter(now)))
+                .thenCompose(due -> submitIf(due.value().isPresent(), signIn, Step.USE));
+    }
+
+    /**
+     * Returns the credential with which the caller has to check the account now, if that is due and nobody else does.
+     */
+    public CompletionStage<Optional<String>> claimCheck(SignIn signIn) {
+        Optional<String> credential = status(signIn)
+                .filter(known ->
+                        !known.credential().isEmpty() && !known.checkDue().isAfter(calls.logTime()))
+                .map(SignInStatus::credential);
+        return submitIf(credential.isPresent(), signIn, Step.CLAIM_CHECK)
+                .thenApply(isClaimed -> credential.filter(due -> isClaimed));
+    }
+
+    private static Optional<SignInStatus> status(SignIn signIn) {
+        return signIn.status().filter(known -> !signIn.claims().passwordExpired());
     }
 
     private static Duration unrecorded(BrokerView view) {

@@ -4,6 +4,7 @@ import io.usher.core.model.broker.BrokerId;
 import io.usher.node.api.mapping.Names;
 import io.usher.node.api.membership.OtherBrokers;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.process.DaemonThreads;
 import io.usher.node.replication.Deadline;
 import io.usher.node.siteconfig.ConfigSection;
@@ -91,7 +92,7 @@ public final class BrokerSections {
             if (section.getState() == SiteConfigMachine.State.STATE_FAILED) {
                 status.addWarnings(section.getDetail())
                         .addConditions(ConditionMessages.toProto(
-                                ConditionType.SETTINGS_NOT_APPLIED.of(machine, section.getDetail())));
+                                ConditionType.SETTINGS_NOT_APPLIED.of(machine, new Problem(section.getDetail(), ""))));
             }
         }
     }

@@ -297,12 +297,9 @@ public final class LinearizableReads {
         if (isBehind) {
             read.fail(
                     Meaning.NOT_READY,
-                    "this broker is behind the primary and did not catch up before the deadline; try another broker,"
-                            + " or use a stale read");
+                    "this broker is behind the primary and did not catch up before the deadline; try another broker");
         } else {
-            read.fail(
-                    Meaning.NO_PRIMARY,
-                    "no primary confirmed its leadership before the deadline; try again, or use a stale read");
+            read.fail(Meaning.NO_PRIMARY, "no primary confirmed its leadership before the deadline");
         }
     }
 

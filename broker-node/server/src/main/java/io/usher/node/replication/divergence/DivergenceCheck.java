@@ -1,6 +1,7 @@
 package io.usher.node.replication.divergence;
 
 import io.usher.core.model.broker.BrokerId;
+import io.usher.node.condition.Problem;
 import io.usher.node.replication.Deadline;
 import io.usher.node.replication.Fingerprint;
 import io.usher.node.replication.GroupMembers;
@@ -243,14 +244,15 @@ public final class DivergenceCheck {
     }
 
     /** A warning about members whose state differed when it was last compared. */
-    public synchronized Optional<String> warning() {
+    public synchronized Optional<Problem> warning() {
         GroupMembers members = group.members().get();
         differing.removeIf(id -> members.find(id).isEmpty());
         return differing.isEmpty() ? Optional.empty() : Optional.of(warning(differing));
     }
 
-    private static String warning(Set<BrokerId> others) {
-        return "its state differs from that of " + others + ", as after a rollback to VM snapshots; start all brokers,"
-                + " so that the one that differs from the majority stops, and replace that one";
+    private static Problem warning(Set<BrokerId> others) {
+        return new Problem(
+                "its state differs from that of " + others + ", as after a rollback to VM snapshots",
+                "start all brokers," + " so that the one that differs from the majority stops, and replace that one");
     }
 }

@@ -3,6 +3,7 @@ package io.usher.node.replication.raft;
 import io.usher.core.model.broker.BrokerId;
 import io.usher.node.condition.Condition;
 import io.usher.node.condition.ConditionType;
+import io.usher.node.condition.Problem;
 import io.usher.node.replication.Peer;
 import io.usher.node.replication.ReplicaStatus;
 import io.usher.node.replication.ReplicaStatus.PeerContact;
@@ -56,10 +57,12 @@ final class StatusReader {
                 new ArrayList<>(monitors.map(Monitors::conditions).orElse(List.of()));
         int voters = members.now().voters().size();
         if (voters == 1) {
-            conditions.add(ConditionType.REDUNDANCY.of("this site has one broker: it is not highly available"));
+            conditions.add(ConditionType.REDUNDANCY.of(
+                    new Problem("this site has one broker: it is not highly available", "")));
         } else if (voters > 0 && voters % 2 == 0) {
-            conditions.add(ConditionType.REDUNDANCY.of("this site has " + voters + " voters, which is no safer than "
-                    + (voters - 1) + "; add or remove one"));
+            conditions.add(ConditionType.REDUNDANCY.of(new Problem(
+                    "this site has " + voters + " voters, which is no safer than " + (voters - 1),
+                    "add or remove one")));
         }
         if (primary.isEmpty()) {
             // With a primary, the other brokers do reach this one, perhaps by another name or through address
@@ -80,13 +83,15 @@ final class StatusReader {
     }
 
     /** The other brokers look for a broker at the address under which it was added. */
-    private Optional<String> movedFrom() {
+    private Optional<Problem> movedFrom() {
         return members.find(self)
                 .filter(known -> !known.equals(configured))
-                .map(known -> "the site has broker " + self + " registered at " + known.raftAddress() + " and "
-                        + known.peerAddress() + ", but it is configured for " + configured.raftAddress() + " and "
-                        + configured.peerAddress() + ", where the other brokers will not find it: unless"
-                        + " these are the same addresses, restore the old ones, or " + remedy());
+                .map(known -> new Problem(
+                        "the site has broker " + self + " registered at " + known.raftAddress() + " and "
+                                + known.peerAddress() + ", but it is configured for " + configured.raftAddress()
+                                + " and "
+                                + configured.peerAddress() + ", where the other brokers will not find it",
+                        "unless" + " these are the same addresses, restore the old ones, or " + remedy()));
     }
 
     private String remedy() {

@@ -1,5 +1,6 @@
 package io.usher.node.replication.timeouts;
 
+import io.usher.node.condition.Problem;
 import io.usher.node.replication.ElectionSettings;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public final class ElectionTimeouts {
     private final CpuShortage cpu = new CpuShortage();
     private volatile int factor = 1;
     private volatile int previousFactor = 1;
-    private volatile Optional<String> warning = Optional.empty();
+    private volatile Optional<Problem> warning = Optional.empty();
     private OptionalLong due = OptionalLong.empty();
     private long term;
     private boolean termHadPrimary = true;
@@ -56,7 +57,7 @@ public final class ElectionTimeouts {
     }
 
     /** Says why the timeouts have grown, unless the cause was brief. */
-    public Optional<String> warning() {
+    public Optional<Problem> warning() {
         return warning;
     }
 
@@ -121,10 +122,12 @@ public final class ElectionTimeouts {
         }
     }
 
-    private String cause() {
+    private Problem cause() {
         String effect = ", so its election timeout has grown to " + min().toMillis() + " ms";
         return !withoutCpu.isZero()
-                ? "it lacks CPU" + effect + "; give it more CPU, or move other work off its machine"
-                : "elections have failed repeatedly" + effect + "; check the disks of the brokers and their network";
+                ? new Problem("it lacks CPU" + effect, "give it more CPU, or move other work off its machine")
+                : new Problem(
+                        "elections have failed repeatedly" + effect,
+                        "check the disks of the brokers and their network");
     }
 }

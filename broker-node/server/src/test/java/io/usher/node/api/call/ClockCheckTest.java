@@ -35,8 +35,8 @@ class ClockCheckTest {
         check.reported("host h2", now.plusSeconds(30));
         assertThat(check.warnings(false))
                 .satisfiesExactly(
-                        first -> assertThat(first).startsWith("the clock of gateway g1 is 1 min 30 s ahead of"),
-                        second -> assertThat(second).startsWith("the clock of host h1 is 1 h 0 min behind"));
+                        first -> assertThat(first.cause()).startsWith("the clock of gateway g1 is 1 min 30 s ahead of"),
+                        second -> assertThat(second.cause()).startsWith("the clock of host h1 is 1 h 0 min behind"));
 
         check.reported("host h1", now);
         assertThat(check.wrongClocks()).isOne();

@@ -93,7 +93,7 @@ class StatusMappingTest {
                 .asRuntimeException();
 
         assertThat(CallFailures.plainText(new CompletionException(refused)))
-                .isEqualTo("cannot be reached: Connection refused: /127.0.0.1:7401");
+                .isEqualTo("cannot be reached: Connection refused at 127.0.0.1:7401");
         assertThat(CallFailures.plainText(Status.DEADLINE_EXCEEDED.asRuntimeException()))
                 .isEqualTo("did not answer in time");
     }

@@ -133,7 +133,7 @@ class DivergenceCheckTest {
     void theWarningEndsWhenTheOddBrokerIsRemoved() {
         answer("2a", "2b");
         tick(1);
-        assertThat(check.warning().orElseThrow()).contains("[b3]");
+        assertThat(check.warning().orElseThrow().toString()).contains("[b3]");
 
         members = members.without(new BrokerId("b3"));
 

@@ -59,7 +59,7 @@ class ElectionTimeoutsTest {
             factors.add(timeouts.min().dividedBy(CONFIGURED));
         }
         assertThat(factors).containsExactly(1L, 1L, 2L, 4L, 8L, 16L, 16L, 16L);
-        assertThat(timeouts.warning().orElseThrow()).contains("elections have failed repeatedly", "9600 ms");
+        assertThat(timeouts.warning().orElseThrow().toString()).contains("elections have failed repeatedly", "9600 ms");
 
         hasPrimary = true;
         factors.clear();
@@ -82,7 +82,7 @@ class ElectionTimeoutsTest {
 
         pass(ElectionTimeouts.WARN_AFTER);
         assertThat(timeouts.min()).isEqualTo(CONFIGURED.multipliedBy(2));
-        assertThat(timeouts.warning().orElseThrow()).contains("lacks CPU", "1200 ms");
+        assertThat(timeouts.warning().orElseThrow().toString()).contains("lacks CPU", "1200 ms");
 
         late = Duration.ZERO;
         pass(ElectionTimeouts.CALM.plusSeconds(5));
@@ -97,7 +97,7 @@ class ElectionTimeoutsTest {
         pass(Duration.ofSeconds(20));
 
         assertThat(timeouts.min()).isGreaterThan(CONFIGURED.multipliedBy(2));
-        assertThat(timeouts.warning().orElseThrow()).contains("lacks CPU");
+        assertThat(timeouts.warning().orElseThrow().toString()).contains("lacks CPU");
     }
 
     /** Begins a term that has no primary yet. */

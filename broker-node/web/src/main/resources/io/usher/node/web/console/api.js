@@ -1,7 +1,7 @@
 // Calls of the API: JSON over HTTP, to the broker or the portal that this page came from.
 import { CALLS, MESSAGES } from "./contract.js";
 import { chosen } from "./address.js";
-import { deadlineHeader, reasonOf, violationsOf } from "./connect.js";
+import { ANSWER_TIME, deadlineHeader, lossOf, reasonOf, violationsOf } from "./connect.js";
 
 const PATIENCE = 10_000;
 // Between two messages. A backup may have to wait for another one.
@@ -55,8 +55,8 @@ export function present(answer) {
 }
 
 // Makes any call. Changes are made by dialog.js alone.
-export async function call(method, request, timeout) {
-  const response = await send(method, request, AbortSignal.timeout(timeout ?? PATIENCE), timeout);
+export async function call(method, request, timeout = PATIENCE) {
+  const response = await send(method, request, AbortSignal.timeout(timeout + ANSWER_TIME), timeout);
   const date = Date.parse(response.headers.get("date"));
   if (date) {
     ahead = date - Date.now();
@@ -129,7 +129,7 @@ async function send(method, request, signal, timeout) {
   try {
     return await fetch(`usher.v1.${method}`, { method: "POST", headers, body: JSON.stringify(request), signal });
   } catch (error) {
-    throw new Failure("unreachable", error.message);
+    throw new Failure("unreachable", lossOf(error));
   }
 }
 

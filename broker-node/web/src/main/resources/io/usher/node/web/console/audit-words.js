@@ -1,10 +1,11 @@
 // Says in a sentence what an entry of the audit log is about.
-import { identityName, identityPhrase, valueName } from "./names.js";
+import { identityName, identityPhrase } from "./names.js";
 import { id, sentence } from "./words.js";
 
 /**
  * @typedef {{ object: string, field: string, before: string, after: string }} Change
- * @typedef {{ command: string, reverts: string, hasMore: boolean, changes: Change[] }} Entry
+ * @typedef {Omit<Change, "field"> & { label: string, setting: string }} Detail
+ * @typedef {{ command: string, reverts: string, hasMore: boolean, changes: Change[], details: Detail[] }} Entry
  */
 
 /**
@@ -35,9 +36,9 @@ const SENTENCES = {
   ControlHostPower: (entry) =>
     `${POWER_STATES[value(entry, "power")] ?? "asked for a change of power on"} ${things(entry, "hosts/")}`,
   ControlPoolLogons: logonControl,
-  CreateBinding: (entry) => `assigned ${things(entry, "hosts/")} to ${valueName("owner", value(entry, "owner"))}`,
+  CreateBinding: (entry) => `assigned ${things(entry, "hosts/")} to ${owner(entry)}`,
   CreateJoinToken: (entry) => `created ${token(entry)}`,
-  DeleteBinding: (entry) => `took ${things(entry, "hosts/")} from ${valueName("owner", value(entry, "owner"))}`,
+  DeleteBinding: (entry) => `took ${things(entry, "hosts/")} from ${owner(entry)}`,
   EndJobs: (entry) => `asked to end the jobs of ${value(entry, "jobsOf")} on ${things(entry, "hosts/")}`,
   GrantRole: (entry) => `granted the role ${value(entry, "role").toLowerCase()} to ${grantee(entry)}`,
   PromoteBroker: () => "asked for a change of the primary",
@@ -136,6 +137,12 @@ function name({ changes }, prefix) {
 function value({ changes }, wanted) {
   const change = changes.find(({ field }) => field === wanted);
   return change ? change.after || change.before : "";
+}
+
+/** @param {Entry} entry */
+function owner({ details }) {
+  const { before = "", after = "" } = details.find(({ label }) => label === "Owner") ?? {};
+  return [after, before].find((name) => name && name !== "none") ?? "its owner";
 }
 
 /** @param {Entry} entry */

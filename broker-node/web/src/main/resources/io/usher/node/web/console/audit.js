@@ -1,23 +1,23 @@
 // What people changed, the newest first, and the way back.
 import { ask } from "./api.js";
-import { described, isAboutFields, thing, whyNoUndo } from "./audit-words.js";
+import { auditDetails, undoDetails } from "./audit-details.js";
+import { described, whyNoUndo } from "./audit-words.js";
 import { offer, offers } from "./dialog.js";
 import { bdi, element, heading, remark, table } from "./dom.js";
 import { withLockoutGuard } from "./lockout.js";
-import { fieldName, identityKind, identityName, valueName } from "./names.js";
+import { identityKind, identityName } from "./names.js";
 import { pager, selectFilter, textFilter } from "./paging.js";
 import { clock, count } from "./words.js";
 
 // An entry may have 64 changes, so a page is shorter than that of other lists.
 const PAGE = 50;
-const FEW_FIELDS = 4;
 
 const COLUMNS = [
   { head: "Change", cell: (entry) =>
     [bdi(described(entry)), !entry.revertible && whyNoUndo(entry) && element("small", null, whyNoUndo(entry))] },
   { head: "Time", kind: "time", cell: ({ auditTime }) => clock(auditTime) },
   { head: "Changed by", kind: "who", cell: who },
-  { head: "Details", cell: details }
+  { head: "Details", cell: auditDetails }
 ];
 
 export function read({ named, only, page }) {
@@ -49,6 +49,7 @@ export function undo(entry) {
     done: "Change undone.",
     about: `${described(entry)}. Restores the settings that it changed, removes created objects `
       + "and restores deleted ones.",
+    attach: (form) => form.querySelector("fieldset").before(undoDetails(entry)),
     request: () => ({ position: entry.position }),
     command: () => ["audit", "revert", entry.position, "--yes"]
   };
@@ -59,18 +60,4 @@ export function undo(entry) {
 function who({ identity, command }) {
   return command === "RedeemJoinToken" ? "a join token"
     : [bdi(identityName(identity) || "–"), element("small", null, identityKind(identity))];
-}
-
-function details(entry) {
-  if (!isAboutFields(entry)) {
-    return "–";
-  }
-  const isOfOne = entry.changes.every(({ object }) => object === entry.changes[0].object);
-  const others = entry.changes.length - FEW_FIELDS;
-  return element("ul", { class: "findings" },
-    entry.changes.slice(0, FEW_FIELDS).map(({ object, field, before, after }, index, all) => element("li", null,
-      !isOfOne && object !== all[index - 1]?.object && element("div", null, bdi(thing(object))),
-      element("span", { class: "remark" }, fieldName(field), ": "),
-      before && [bdi(valueName(field, before)), " → "], bdi(valueName(field, after) || "none"))),
-    others > 0 && element("li", { class: "remark" }, `and ${entry.hasMore ? "over " : ""}${count(others)} more`));
 }

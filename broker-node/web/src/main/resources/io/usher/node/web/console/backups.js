@@ -8,6 +8,7 @@ import { bdi, card, element, heading, remark, state, table } from "./dom.js";
 import { withMenu } from "./menu.js";
 import { commandLine, optional } from "./shell.js";
 import { clock, count, many, sentence } from "./words.js";
+import { ZONE } from "./zone.js";
 
 /** @typedef {import("./config-form.js").Section} Section */
 /** @typedef {import("./controls.js").Values} Values */
@@ -82,7 +83,7 @@ function hasPassphrase({ settings }) {
 /** @param {Section} section */
 function buttons(section) {
   if (isOff(section)) {
-    const values = { "backups.time-zone": Intl.DateTimeFormat().resolvedOptions().timeZone };
+    const values = { "backups.time-zone": ZONE };
     return offer("Schedule backups", schedule(section, "Schedule backups", values), "primary");
   }
   return withMenu([

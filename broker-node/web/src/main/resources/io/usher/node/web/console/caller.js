@@ -15,7 +15,11 @@ export function meet(caller) {
 
 // Whether brokers let the caller make a call.
 export function may(method) {
-  return ROLES[method].some((role) => roles.includes(role));
+  return hasRole(...ROLES[method]);
+}
+
+export function hasRole(...wanted) {
+  return wanted.some((role) => roles.includes(role));
 }
 
 // The caller, if known, with the ways out of the console.

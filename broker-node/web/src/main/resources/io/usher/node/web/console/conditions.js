@@ -2,6 +2,7 @@
 import { may } from "./caller.js";
 import { SETTINGS } from "./contract.js";
 import { clock } from "./words.js";
+import { dateAndTime } from "./zone.js";
 
 /** @typedef {{ type: string, severity: string, message: string, startTime: number }} Condition */
 
@@ -59,5 +60,5 @@ function inConsole(message) {
     const step = declaration ? `set “${declaration.label}” under` : key ? `set ${key} under` : "go to";
     return `${lead === "and " ? lead : ""}${step} ${title}`;
   });
-  return { text, view };
+  return { text: text.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => dateAndTime(Date.parse(time))), view };
 }

@@ -5,6 +5,7 @@ import { Objection } from "./dialog.js";
 import { valuesOf } from "./controls.js";
 import { isSame, jsonOf, optionsOf, partOf } from "./form.js";
 import { itemsOf } from "./kinds.js";
+import { refuseConflicts } from "./rebase.js";
 import { option, optional } from "./shell.js";
 import { id, sentence } from "./words.js";
 
@@ -56,6 +57,7 @@ export function editSection(section, { title = section.title, values: proposed =
   };
   const test = new SectionTest(section, changes, (failure) => labelled(section, failure));
   const base = guarded(section);
+  const version = { ...section };
   const fields = [
     ...own.map((field) => ({ ...field, value: proposed[field.name] ?? field.value })), ...base.fields,
     { name: "skipTest", label: "Save although the test failed", kind: "flag", when: () => test.hasFailed }
@@ -73,15 +75,32 @@ export function editSection(section, { title = section.title, values: proposed =
       if (edits(values).length === 0) {
         throw new Objection("no changes yet", "notice");
       }
-      return { changes: await changes(values), etag: section.etag, allowLockout: values.lockout };
+      return { changes: await changes(values), etag: version.etag, allowLockout: values.lockout };
     },
+    rebase: (/** @type {Values} */ values) => rebase(version, edits(values), own),
     command: (/** @type {Values} */ values) => [
       "site", "config", "set", ...optionsOf(edits(values)), values.skipTest && "--skip-test",
-      values.lockout && "--allow-lockout", optional("etag", section.etag)
+      values.lockout && "--allow-lockout", optional("etag", version.etag)
     ],
     check: async (/** @type {Values} */ values) =>
       values.skipTest || isEmptyAfter(section, await jsonOf(edits(values))) ? undefined : test.require()
   };
+}
+
+/**
+ * All sections share one etag. See change.js.
+ * @param {Section} section as the form has it; gets the present etag
+ * @param {import("./form.js").Edit[]} edits
+ * @param {import("./controls.js").Field[]} fields
+ */
+async function rebase(section, edits, fields) {
+  const present = await readSection(section.id) ?? section;
+  const valueIn = (/** @type {Section} */ { settings }, /** @type {string} */ path) =>
+    settings.filter(({ key }) => key === path).map(({ isSet, values }) => [isSet, values]);
+  refuseConflicts(edits.filter(({ path }) => !isSame(valueIn(present, path), valueIn(section, path))), fields);
+  const isNewer = present.etag !== section.etag;
+  section.etag = present.etag;
+  return isNewer;
 }
 
 /** @param {Section} section */
@@ -116,7 +135,7 @@ function guarded(section) {
     fields: [{ name: "lockout", label: "Allow a lockout", kind: "flag", when: () => isLockout }],
     explain: (/** @type {Failure} */ failure) => {
       isLockout ||= failure.reason === "LOCKOUT";
-      return labelled(section, failure);
+      return failure.violations.length > 0 || failure.code === "failed_precondition" ? labelled(section, failure) : "";
     },
     warnings: (/** @type {Values} */ values, /** @type {{ warnings: string[] }} */ { warnings }) => [
       ...warnings.map((text) => sentence(withLabels(section, text))),

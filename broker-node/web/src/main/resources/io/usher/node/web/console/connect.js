@@ -1,5 +1,16 @@
 // Details of the Connect protocol that api.js uses.
 
+/** Milliseconds that the page waits beyond the deadline of a call, so that the broker's reason reaches it. */
+export const ANSWER_TIME = 3000;
+
+/**
+ * Why a request got no answer. Each browser has its own words for that, such as "signal timed out".
+ * @param {Error} error
+ */
+export function lossOf({ name }) {
+  return name === "TimeoutError" || name === "AbortError" ? "there was no answer in time" : "the connection failed";
+}
+
 /**
  * The header that replaces the server's default deadline, if a call has its own.
  * @param {number} [timeout] in milliseconds

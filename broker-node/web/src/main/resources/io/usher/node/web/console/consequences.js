@@ -2,7 +2,11 @@
 import { element } from "./dom.js";
 import { sentence } from "./words.js";
 
-/** @typedef {{ header?: { consequences?: { description: string, needsConfirmation: boolean }[] } } | null} Answer */
+/** @typedef {{ kind: string, description: string, needsConfirmation: boolean }} Consequence */
+/** @typedef {{ header?: { consequences?: Consequence[] } } | null} Answer */
+
+const isIneffective = (/** @type {Consequence} */ { kind }) => kind === "KIND_INEFFECTIVE";
+const standsOut = (/** @type {Consequence} */ one) => one.needsConfirmation || isIneffective(one);
 
 /** @param {Answer} answer null for a change that has no dry run */
 function consequencesOf(answer) {
@@ -11,7 +15,7 @@ function consequencesOf(answer) {
 
 /** @param {Answer} answer */
 function isGrave(answer) {
-  return consequencesOf(answer).some(({ needsConfirmation }) => needsConfirmation);
+  return consequencesOf(answer).some(standsOut);
 }
 
 /**
@@ -20,12 +24,13 @@ function isGrave(answer) {
  * @param {unknown[]} [remarks] those of the form
  */
 export function verdictOn(answer, remarks = []) {
-  const lines = consequencesOf(answer).map(({ description, needsConfirmation }) => {
-    const text = sentence(`this change ${description}`);
-    return needsConfirmation ? element("strong", null, text) : text;
+  const lines = consequencesOf(answer).map((one) => {
+    const text = sentence(`this change ${one.description}`);
+    return standsOut(one) ? element("strong", null, text) : text;
   });
+  const doubt = consequencesOf(answer).some(isIneffective) ? "would not work as intended" : "needs your confirmation";
   const headline = isGrave(answer)
-    ? ["warning", "This change needs your confirmation. Nothing has changed yet."]
+    ? ["warning", `This change ${doubt}. Nothing has changed yet.`]
     : ["good", "Dry run passed. Nothing has changed yet."];
   return [...answer ? headline : ["notice", "This change has no dry run."], [...lines, ...remarks]];
 }

@@ -18,6 +18,7 @@ export const CALLS = {
   "DecisionService/ListDecisions": ["pageSize", "pageToken", "consistency", "onlyNotices", "user", "resource"],
   "EnrollmentService/ListCredentials": ["pageSize", "pageToken", "consistency"],
   "EnrollmentService/ListJoinTokens": ["pageSize", "pageToken", "consistency"],
+  "FolderService/GetFolder": ["name", "consistency"],
   "FolderService/ListFolders": ["pageSize", "pageToken", "consistency"],
   "GatewayService/ListGateways": ["consistency"],
   "HostHealthService/GetHostUsage": ["name"],
@@ -30,6 +31,7 @@ export const CALLS = {
   "NotificationService/ListNotificationRules": ["pageSize", "pageToken", "consistency"],
   "NotificationService/ListNotifications": ["pageSize", "pageToken", "consistency"],
   "PoolService/CheckTemplate": ["name", "template"],
+  "PoolService/GetPool": ["name", "consistency"],
   "PoolService/ListPoolUsage": ["pool", "consistency"],
   "PoolService/ListPools": ["pageSize", "pageToken", "consistency"],
   "QueueService/ListQueueEntries": ["pageSize", "pageToken", "consistency", "pool", "resource", "user"],
@@ -40,6 +42,7 @@ export const CALLS = {
     "filter", "grouping", "timeZone", "withoutNames", "pageSize", "pageToken", "consistency",
   ],
   "ReportService/ListSignInProblems": ["user", "consistency"],
+  "ResourceService/GetResource": ["name", "consistency"],
   "ResourceService/ListResources": ["pageSize", "pageToken", "consistency"],
   "ResourceService/ListUserResources": [
     "user", "groups", "clientName", "clientAddress", "clientOs", "gateway", "showHidden", "pageSize", "pageToken",
@@ -154,9 +157,10 @@ export const MESSAGES = {
   "AuditEntry": {
     "position": "text", "auditTime": "time", "identity": "text", "roles": "text[]", "address": "text", "broker": "text",
     "command": "text", "changes": "AuditEntry.Change[]", "hash": "text", "hasMore": "flag", "reverts": "text",
-    "revertible": "flag",
+    "revertible": "flag", "details": "AuditEntry.Detail[]",
   },
   "AuditEntry.Change": {"object": "text", "field": "text", "before": "text", "after": "text"},
+  "AuditEntry.Detail": {"object": "text", "label": "text", "before": "text", "after": "text", "setting": "text"},
   "Backup": {
     "siteId": "text", "revision": "number", "time": "time", "pools": "number", "hosts": "number", "resources": "number",
     "sessions": "number", "bytes": "number", "digest": "text",
@@ -275,10 +279,13 @@ export const MESSAGES = {
     "featureLevel": "number", "attainableFeatureLevel": "number", "warnings": "text[]",
     "sharedAddress": "SharedAddress", "conditions": "SiteCondition[]",
   },
+  "GetFolderResponse": {"header": "ResponseHeader", "folder": "Folder"},
   "GetHostResponse": {"header": "ResponseHeader", "host": "Host"},
   "GetHostUsageResponse": {"usage": "HostUsage", "problem": "text"},
   "GetKnownGroupsResponse": {"header": "ResponseHeader", "groups": "text[]", "truncated": "flag"},
   "GetLoadHistoryResponse": {"header": "ResponseHeader", "step": "span", "intervals": "LoadInterval[]"},
+  "GetPoolResponse": {"header": "ResponseHeader", "pool": "Pool"},
+  "GetResourceResponse": {"header": "ResponseHeader", "resource": "Resource"},
   "GetSecuritySettingsResponse": {
     "header": "ResponseHeader", "securitySettings": "SecuritySettings", "effectivePortalUrl": "text",
   },
@@ -872,4 +879,66 @@ export const SETTINGS = {
     option: "domain-alias", clearOption: "no-domain-aliases", label: "Domain aliases", max: "64", key: "domain-aliases",
     comment: "Other names of domains, each alias once. Only if domains are kept.",
   },
+};
+
+// The kinds of events in each report.
+export const REPORT_KINDS = {
+  "failures": [
+    "KIND_SIGN_IN_FAILED", "KIND_SECOND_FACTOR_FAILED", "KIND_LAUNCH_REFUSED", "KIND_LOGON_FAILED",
+    "KIND_ENROLLMENT_REFUSED", "KIND_RENEWAL_REFUSED",
+  ],
+  "sign-ins": [
+    "KIND_SIGN_IN", "KIND_SECOND_FACTOR", "KIND_SECOND_FACTOR_MISSING", "KIND_PASSWORD_CHANGED", "KIND_SIGN_OUT",
+  ],
+  "usage": [
+    "KIND_LAUNCH", "KIND_LOGON", "KIND_LOGON_FAILED", "KIND_CONNECT", "KIND_DISCONNECT", "KIND_SESSION_END",
+    "KIND_END_REQUESTED", "KIND_SHADOW",
+  ],
+};
+
+// The columns of each table of totals, after the key: head, field and unit.
+export const TOTAL_COLUMNS = {
+  "user": [
+    ["Sign-ins", "signIns", "number"], ["Failed", "failedSignIns", "number"], ["Launches", "launches", "number"],
+    ["Refused", "refusedLaunches", "number"], ["Connections", "connections", "number"],
+    ["Failed logons", "failedLogons", "number"], ["Hours", "connected", "duration"], ["Last", "lastTime", "time"],
+  ],
+  "resource": [
+    ["Users", "users", "number"], ["Launches", "launches", "number"], ["Refused", "refusedLaunches", "number"],
+    ["Connections", "connections", "number"], ["Failed logons", "failedLogons", "number"],
+    ["Hours", "connected", "duration"], ["Last", "lastTime", "time"],
+  ],
+  "host": [
+    ["Users", "users", "number"], ["Launches", "launches", "number"], ["Refused", "refusedLaunches", "number"],
+    ["Connections", "connections", "number"], ["Failed logons", "failedLogons", "number"],
+    ["Hours", "connected", "duration"], ["Last", "lastTime", "time"],
+  ],
+  "day": [
+    ["Users", "users", "number"], ["Sign-ins", "signIns", "number"], ["Failed", "failedSignIns", "number"],
+    ["Launches", "launches", "number"], ["Refused", "refusedLaunches", "number"],
+    ["Connections", "connections", "number"], ["Failed logons", "failedLogons", "number"],
+    ["Hours", "connected", "duration"], ["Last", "lastTime", "time"],
+  ],
+  "group": [
+    ["Users", "users", "number"], ["Sign-ins", "signIns", "number"], ["Failed", "failedSignIns", "number"],
+    ["Launches", "launches", "number"], ["Refused", "refusedLaunches", "number"],
+    ["Connections", "connections", "number"], ["Failed logons", "failedLogons", "number"],
+    ["Hours", "connected", "duration"], ["Last", "lastTime", "time"],
+  ],
+};
+
+// The same for CSV.
+export const CSV_COLUMNS = {
+  "events": [
+    ["time", "eventTime", "time"], ["event", "kind", "word"], ["user", "user", "text"],
+    ["client_address", "clientAddress", "text"], ["client_name", "clientName", "text"], ["gateway", "gateway", "text"],
+    ["resource", "resource", "name"], ["host", "host", "name"], ["session", "session", "name"],
+    ["detail", "detail", "text"], ["count", "count", "number"], ["position", "position", "text"],
+  ],
+  "totals": [
+    ["users", "users", "number"], ["sign_ins", "signIns", "number"], ["failed_sign_ins", "failedSignIns", "number"],
+    ["launches", "launches", "number"], ["refused_launches", "refusedLaunches", "number"],
+    ["connections", "connections", "number"], ["connected_seconds", "connected", "duration"],
+    ["last_time", "lastTime", "time"], ["failed_logons", "failedLogons", "number"],
+  ],
 };

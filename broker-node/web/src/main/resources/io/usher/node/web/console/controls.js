@@ -20,6 +20,7 @@ import { defaults, options } from "./fields.js";
  * @property {string} [accept] the types of a file
  * @property {number} [longest]
  * @property {number} [least]
+ * @property {number} [most]
  * @property {number} [rows]
  */
 
@@ -65,7 +66,7 @@ function controlOf(field, value, identity) {
     case "flags": return element("fieldset", identity, element("legend", null, field.label),
       choices.map(([one, text]) => element("label", null,
         element("input", { type: "checkbox", value: one, checked: value.includes(one) }), text)));
-    case "number": return element("input", { ...attributes, type: "number", min: least, value });
+    case "number": return element("input", { ...attributes, type: "number", min: least, max: field.most, value });
     case "file": return element("input", { ...attributes, type: "file", accept });
     // Browsers ignore "off" here, and would fill in the administrator's own password.
     case "password": return element("input", { ...attributes, type: kind, autocomplete: "new-password" });
@@ -145,6 +146,19 @@ function valueOf({ kind }, control) {
 }
 
 /**
+ * Marks the controls that are at fault, and no others. They may be in a collapsed part.
+ * @param {Element} form
+ * @param {string[]} names
+ */
+export function markInvalid(form, names) {
+  form.querySelectorAll("[aria-invalid]").forEach((control) => control.removeAttribute("aria-invalid"));
+  for (const control of names.map((name) => controlIn(form, name))) {
+    control?.setAttribute("aria-invalid", "true");
+    control?.closest("details")?.toggleAttribute("open", true);
+  }
+}
+
+/**
  * What keeps the form from being sent; empty if nothing does.
  * @param {Element} form
  * @param {Field[]} fields
@@ -154,8 +168,10 @@ export function lack(form, fields) {
     const { willValidate, validity, validationMessage } = controlIn(form, name);
     if (willValidate && !validity.valid) {
       const isMissing = validity.valueMissing && !validity.customError;
-      return isMissing ? `“${label}” is required.` : `${label}: ${validationMessage}`;
+      markInvalid(form, isMissing ? [] : [name]);
+      return isMissing ? `“${label}” is required.` : `“${label}”: ${validationMessage}`;
     }
   }
+  markInvalid(form, []);
   return "";
 }

@@ -3,23 +3,22 @@ import { ask, now } from "./api.js";
 import { copyable, offer, offers } from "./dialog.js";
 import { card, element, heading, remark, state, table } from "./dom.js";
 import { id, plain } from "./words.js";
+import { dateAndTime } from "./zone.js";
 
 /**
  * @typedef {{ name: string, role: string, expireTime: number, overlapEndTime?: number, rotationDue: boolean
  *   }} Credential
  */
 
-const TIME = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
-
 /** @type {{ head: string, kind?: string, cell: (credential: Credential) => unknown }[]} */
 const COLUMNS = [
   { head: "Program", cell: ({ name }) => id(name) },
   { head: "Role", cell: ({ role }) => plain(role, "ROLE_") },
   { head: "State", cell: validity },
-  { head: "Expires", cell: ({ expireTime }) => TIME.format(expireTime) },
+  { head: "Expires", cell: ({ expireTime }) => dateAndTime(expireTime) },
   {
     head: "Old key expires", kind: "wide",
-    cell: ({ overlapEndTime }) => overlapEndTime ? TIME.format(overlapEndTime) : ""
+    cell: ({ overlapEndTime }) => overlapEndTime ? dateAndTime(overlapEndTime) : ""
   }
 ];
 

@@ -22,7 +22,7 @@ const TYPES = MESSAGES;
 
 /** @type {Record<string, string>} The texts of constants that their names would not explain. */
 const TEXTS = {
-  ...WORDS.BalancingMethod,
+  ...WORDS.BalancingMethod, ...WORDS["NotificationRule.Measure"],
   DEDICATION_OFF: "No", DEDICATION_USER: "One for each user", DEDICATION_DEVICE: "One for each device",
   USER_DOMAINS_DROP: "Ignored", USER_DOMAINS_KEEP: "Part of the name",
   STATE_ENABLED: "Available", STATE_DISABLED: "Hidden", STATE_MAINTENANCE: "In maintenance (visible, cannot be opened)",
@@ -46,6 +46,24 @@ export function declared(message, fields) {
 }
 
 /**
+ * A value as the form of its setting shows it.
+ * @param {string} name such as Pool.dedicated; may be unknown
+ * @param {string} words as the command line takes them
+ */
+export function formText(name, words) {
+  const [unspecified] = name === "NotificationRule.measure"
+    ? ["MEASURE_UNSPECIFIED"] : DECLARATIONS[name]?.constants ?? [];
+  const text = (/** @type {string} */ word) =>
+    TEXTS[unspecified.replace("UNSPECIFIED", word.toUpperCase().replaceAll("-", "_"))] ?? spelled(word);
+  return unspecified ? words.split(", ").map(text).join(", ") : words;
+}
+
+/** @param {string} word such as USER_AND_ADDRESS */
+function spelled(word) {
+  return word[0].toUpperCase() + word.slice(1).toLowerCase().replace(/[_-]/g, " ");
+}
+
+/**
  * The settings that no list of a message's forms has, so that a new one needs no line in the console.
  * @param {keyof typeof MESSAGES} message
  * @param {import("./form.js").Entry[]} listed
@@ -66,12 +84,14 @@ export function others(message, listed) {
  */
 function setting(message, field, { as, ...more }) {
   const declaration = DECLARATIONS[`${message}.${field}`];
-  const { label, max, zero, unset } = declaration;
+  const { label, min, max, zero, unset } = declaration;
   const type = TYPES[message][field];
   // The site has nothing to inherit from.
   const isInherited = unset === "inherit" && message !== "Site";
   const derived = {
     ...type === "text" && max && { longest: Number(max) },
+    ...type === "number" && max && { most: Number(max) },
+    ...type === "number" && Number(min) > 0 && { least: Number(min) },
     ...type === "number" && zero && { placeholder: zero.replace(/^the default, /, "").replace(/^no /, "No ") },
     ...isInherited && { placeholder: message === "Host" ? "From the pool" : "From the site" }
   };
@@ -111,7 +131,6 @@ function kindOf(type, { constants, clearOption, zero, unset, negatable, words },
  */
 function enumKind([unspecified, ...constants], isList, isInherited) {
   const prefix = unspecified.replace("UNSPECIFIED", "");
-  const spelled = (/** @type {string} */ rest) => rest[0] + rest.slice(1).toLowerCase().replaceAll("_", " ");
   const texts = Object.fromEntries(constants.map((constant) => constant.slice(prefix.length))
     .map((rest) => [rest, TEXTS[prefix + rest] ?? spelled(rest)]));
   if (!isInherited) {

@@ -6,10 +6,11 @@
  */
 import { chosen } from "./address.js";
 import { Failure, call } from "./api.js";
+import { NO_PRIMARY, lacksPrimary } from "./availability.js";
 import { may } from "./caller.js";
-import { checked, explanation, isFinal } from "./change.js";
+import { checked, explanation, faultyFields, isFinal, isRebased } from "./change.js";
 import { offerToSend, verdictOn } from "./consequences.js";
-import { controls, lack, valuesOf } from "./controls.js";
+import { controls, lack, markInvalid, valuesOf } from "./controls.js";
 import { guardEdits } from "./discard.js";
 import { actions, element, remark, renew, state } from "./dom.js";
 import { withMenu } from "./menu.js";
@@ -116,6 +117,10 @@ class ChangeDialog {
     renew(this.consent);
     renew(this.confirm, this.change.verb);
     const values = valuesOf(this.form, this.fields);
+    if (lacksPrimary()) {
+      this.#tell("bad", "Nothing can be changed now.", [sentence(NO_PRIMARY), this.#again()]);
+      return;
+    }
     const lacking = lack(this.form, this.fields);
     this.#tell("notice", lacking || "Checking…");
     if (lacking) {
@@ -123,7 +128,13 @@ class ChangeDialog {
       return;
     }
     const refuse = (failure) => edition === this.#edition && this.#refuse(failure);
-    this.#timer = setTimeout(() => this.#tryOut(values, edition).catch(refuse), pause);
+    const rebase = async (failure) => await isRebased(this.change, failure, values)
+      ? edition === this.#edition && this.#edited(0) : refuse(failure);
+    this.#timer = setTimeout(() => this.#tryOut(values, edition).catch(rebase).catch(refuse), pause);
+  }
+
+  #again() {
+    return element("button", { type: "button", onclick: () => this.#edited(0) }, "Check again");
   }
 
   async #tryOut(values, edition) {
@@ -133,8 +144,9 @@ class ChangeDialog {
     const line = commandLine([...this.change.command(values), optional("site", chosen().site)]);
     renew(this.command, remark("Equivalent command"), copyable(line));
     const answer = hasNoDryRun ? null : await call(method, { ...request, validateOnly: true });
+    const remarks = await verdict?.(answer, values);
     if (edition === this.#edition) {
-      this.#tell(...verdictOn(answer, verdict?.(answer)));
+      this.#tell(...verdictOn(answer, remarks));
       this.#request = offerToSend(request, answer, this);
       const warnings = await this.change.warnings?.(values, answer) ?? [];
       if (edition === this.#edition) {
@@ -151,7 +163,7 @@ class ChangeDialog {
     const values = valuesOf(this.form, this.fields);
     this.#hold(true);
     const answer = await checked(this.change, values, this.form)
-      .then(() => call(this.change.method, this.#request)).catch((failure) => failure);
+      .then(() => this.#send(values)).catch((failure) => failure);
     this.#hold(false);
     dispatchEvent(new Event("changed"));
     if (!this.form.isConnected) {
@@ -161,15 +173,26 @@ class ChangeDialog {
       await this.#finish(answer, values);
     } else if (answer.reason === "CONFIRMATION_REQUIRED") {
       this.#edited(0);
-    } else if (UNCERTAIN.includes(answer.code)) {
+    } else if (UNCERTAIN.includes(answer.code) && answer.reason !== "NO_PRIMARY") {
       this.#tell("warning", "The change may or may not have been applied.",
-        [sentence(answer.message), "It is safe to try again: the change will not be applied twice."]);
+        [sentence(explanation(this.change, answer)), "It is safe to try again: the change will not be applied twice."]);
       renew(this.confirm, "Try again");
     } else {
       this.#refuse(answer);
       this.confirm.disabled = isFinal(answer);
       this.cancel.focus();
     }
+  }
+
+  #send(values) {
+    return call(this.change.method, this.#request).catch(async (failure) => {
+      if (!await isRebased(this.change, failure, values)) {
+        throw failure;
+      }
+      // Without the confirmation, which was for the consequences of another state.
+      this.#request = { ...await this.change.request(values), requestId: crypto.randomUUID() };
+      return this.#send(values);
+    });
   }
 
   #hold(isSending) {
@@ -193,17 +216,21 @@ class ChangeDialog {
   }
 
   #refuse(failure) {
+    markInvalid(this.form, faultyFields(this.change, failure));
     if (failure instanceof Objection) {
       this.#tell(failure.level, sentence(failure.message));
+      valuesOf(this.form, this.fields);
       return;
     }
     if (!(failure instanceof Failure)) {
       reportError(failure);
     }
     const isOpen = UNCERTAIN.includes(failure.code);
-    this.#tell("bad", isOpen ? "The change could not be checked." : "The change cannot be applied.", [
+    const headline = failure.reason === "NO_PRIMARY" ? "Nothing can be changed now."
+      : isOpen ? "The change could not be checked." : "The change cannot be applied.";
+    this.#tell("bad", headline, [
       sentence(explanation(this.change, failure)),
-      isOpen && element("button", { type: "button", onclick: () => this.#edited(0) }, "Check again")
+      isOpen && this.#again()
     ]);
     valuesOf(this.form, this.fields);
   }

@@ -8,6 +8,8 @@
  * settings from the proto files.
  */
 import { Objection } from "./dialog.js";
+import { defaults } from "./fields.js";
+import { readAgain, refuseConflicts } from "./rebase.js";
 import { optional } from "./shell.js";
 
 /** @typedef {import("./controls.js").Field} Field */
@@ -26,10 +28,18 @@ import { optional } from "./shell.js";
  * @param {Entry[]} settings
  */
 export function update(key, object, words, settings) {
-  const { name, etag } = object;
+  const { name } = object;
+  let { etag } = object;
   const { fields, edits } = partOf(object, settings);
   return {
     verb: "Save", done: "Saved.", fields,
+    rebase: async (/** @type {Values} */ values) => {
+      const present = await readAgain(key, name);
+      refuseConflicts(edits(values).filter(({ path }) => !isSame(present[path], object[path])), fields);
+      const isNewer = present.etag !== etag;
+      ({ etag } = present);
+      return isNewer;
+    },
     request: async (/** @type {Values} */ values) => {
       const changes = await jsonOf(edits(values));
       if (Object.keys(changes).length === 0) {
@@ -68,11 +78,26 @@ function single(object, [path, label, kind, flag, more]) {
       if (isUntouched || (field.when && !field.when(values))) {
         return [];
       }
-      const value = kind.parse(values[path]);
+      const value = parsed(field, () => kind.parse(values[path]));
       return isSame(value, object[path])
         ? [] : [{ path, json: kind.json ? kind.json(value) : value, options: kind.options(flag, value) }];
     }
   };
+}
+
+/**
+ * Names the field in an objection to its value.
+ * @template T
+ * @param {Field} field
+ * @param {() => T} parse
+ */
+export function parsed({ name, label }, parse) {
+  try {
+    return parse();
+  } catch (error) {
+    throw error instanceof Objection
+      ? Object.assign(new Objection(`“${label}”: ${error.message}`, error.level), { fieldName: name }) : error;
+  }
 }
 
 /** @type {(one: unknown, other: unknown) => boolean} */
@@ -94,15 +119,25 @@ export function optionsOf(edits) {
 }
 
 /**
- * The labels and values of settings, for reading. Leaves out those that the form would hide or collapse.
+ * The labels and values of settings, for reading. Leaves out those that the form would hide.
  * @param {Field[]} fields
+ * @param {(field: Field) => unknown} [isWanted]
  * @returns {[string, string][]}
  */
-export function summaryOf(fields) {
-  const values = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
-  return fields.filter(({ when, group }) => !group && (!when || when(values))).map((field) => {
-    const { label, value, choices, placeholder } = field;
-    const text = typeof value === "boolean" ? (value ? "Yes" : "No") : choices?.find(([one]) => one === value)?.[1];
-    return [label, text ?? (value.replace(/(?<![.!?:\n])\n/g, ", ") || placeholder || "–")];
-  });
+export function summaryOf(fields, isWanted = () => true) {
+  const values = defaults(fields);
+  return fields.filter((field) => isWanted(field) && (!field.when || field.when(values)))
+    .map((field) => [field.label, shownText(field, values[field.name]) || field.placeholder || "–"]);
+}
+
+/**
+ * @param {Field} field
+ * @param {string | boolean | string[]} value
+ */
+function shownText({ choices }, value) {
+  if (typeof value === "boolean") {
+    return value ? "Yes" : "No";
+  }
+  return [value].flat().map((item) => choices?.find(([one]) => one === item)?.[1] ?? item).join(", ")
+    .replace(/(?<![.!?:\n])\n/g, ", ");
 }

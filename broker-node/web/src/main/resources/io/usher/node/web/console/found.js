@@ -3,6 +3,7 @@ import { chosen, link } from "./address.js";
 import { ask } from "./api.js";
 import { explained } from "./decision.js";
 import { bdi, card, element, heading, state, table } from "./dom.js";
+import { summary } from "./found-summary.js";
 import { historyCard, readHistory } from "./history.js";
 import { hostHeading } from "./host-page.js";
 import { hostUsageCard, readHostUsage } from "./host-usage.js";
@@ -14,7 +15,7 @@ import { prospectCards, readProspects } from "./prospects.js";
 import { queueCard } from "./queue.js";
 import { factorCard } from "./second-factor.js";
 import { sessionTable } from "./session-rows.js";
-import { isOnRecord, readSignIns, shadowCard, signInCard, signInProblem } from "./sign-ins.js";
+import { readSignIns, shadowCard, signInCard, signInProblem } from "./sign-ins.js";
 import { readSimilar, similarCard, unlessMistyped } from "./similar.js";
 import { clock, id, word } from "./words.js";
 
@@ -66,30 +67,6 @@ export function show(found, { pools }, choice) {
       found.prospects && prospectCards(found.prospects, found.sought)
     ])
   ];
-}
-
-// The answer to a caller's first question in one line.
-function summary({ isUser, sessions, waiting, decisions: [latest], decision, attempts }) {
-  if (sessions.length > 0) {
-    return !decision && "No explanation is available: the user did not come through Usher, or the decision is not "
-      + "among the latest 4,096.";
-  }
-  if (!isUser) {
-    return !decision && "Not found. It does not exist or is no longer stored.";
-  }
-  if (waiting[0]?.startingHost) {
-    return state("notice", `Waiting for ${id(waiting[0].startingHost)} to start.`);
-  }
-  if (waiting.length > 0) {
-    return state("warning", `Waiting in the queue at position ${waiting[0].position}.`);
-  }
-  if (!latest) {
-    return state("notice", isOnRecord(attempts)
-      ? "No session." : "No session, recent request or host matches this exact name.");
-  }
-  return latest.chosenHost
-    ? state("notice", `No session: the one on ${id(latest.chosenHost)} has ended, or the user never connected.`)
-    : state("bad", `No session: ${word("Assignment.Rule", latest.rule)}.`);
 }
 
 function outcome(action) {

@@ -41,8 +41,9 @@ export function leadership(status) {
 export function leaderless({ header }) {
   return {
     level: "bad",
-    text: `${header.broker} cannot find a primary with a quorum. New sessions cannot start; `
-      + `existing sessions keep running.${header.logTime ? ` Showing data as of ${clock(header.logTime)}.` : ""}`
+    text: `${header.broker} cannot reach a majority of the brokers. Until it does, nothing can be changed and no `
+      + `new session can start; existing sessions keep running.`
+      + `${header.logTime && header.revision > 0 ? ` Showing data as of ${clock(header.logTime)}.` : ""}`
   };
 }
 

@@ -1,7 +1,10 @@
 // The top of a host's page.
 import { element, heading } from "./dom.js";
+import { moreFacts } from "./facts.js";
+import { summaryOf } from "./form.js";
 import { hostButtons } from "./host-actions.js";
 import { hostFacts } from "./host-facts.js";
+import { editHost } from "./host-forms.js";
 import { healthProblems } from "./host-health.js";
 import { holdNote } from "./host-hold.js";
 import { hostTable } from "./hosts.js";
@@ -23,6 +26,6 @@ export function hostHeading(host, pools) {
   return [
     heading(`Host ${id(host.name)}`, withMenu(hostButtons(host, pools), 2)),
     element("div", { class: "card" }, hostTable(host), hostFacts(host), healthProblems(host), powerFailure(host),
-      holdNote(host), sessionHelperNote(host))
+      holdNote(host), sessionHelperNote(host), moreFacts("Settings", () => summaryOf(editHost(host).fields)))
   ];
 }

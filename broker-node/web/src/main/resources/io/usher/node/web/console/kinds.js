@@ -13,8 +13,9 @@ import { id, plain } from "./words.js";
  * @property {(flag: string, value: T) => string | string[]} options
  */
 
-/** @type {Record<string, number>} */
-const UNITS = { d: 86400, h: 3600, m: 60, s: 1 };
+/** In milliseconds, the largest first. */
+const UNITS = Object.entries({ d: 86_400_000, h: 3_600_000, m: 60_000, s: 1000, ms: 1 });
+const DURATION_PATTERN = new RegExp(`^${UNITS.map(([unit]) => `(?:(\\d{1,7})${unit})?`).join("")}$`);
 
 /** @type {Kind<string>} */
 export const TEXT = { control: { isOptional: true, longest: 512 }, show: String, parse: String, options: option };
@@ -155,10 +156,16 @@ export function linesOf(text) {
   return text.split("\n").map((line) => line.trim()).filter(Boolean);
 }
 
-/** @param {number | null} seconds */
+/**
+ * Such as 1h30m, as the command line prints it.
+ * @param {number | null} seconds
+ */
 export function durationText(seconds) {
-  const [unit, size] = Object.entries(UNITS).find(([, whole]) => seconds && seconds % whole === 0) ?? ["s", 1];
-  return `${Number(seconds) / size}${unit}`;
+  const milliseconds = Math.round(Number(seconds) * 1000);
+  return UNITS.map(([unit, size], index) => {
+    const amount = Math.floor(milliseconds % (UNITS[index - 1]?.[1] ?? Infinity) / size);
+    return amount > 0 ? amount + unit : "";
+  }).join("") || "0s";
 }
 
 /**
@@ -171,19 +178,21 @@ export function timeoutText(seconds) {
 
 /** @param {string} text */
 function timeoutOf(text) {
-  const expected = "a timeout; enter one such as 90m, 8h, 2d or never";
+  const expected = "a timeout; enter one such as 1h30m, 8h, 2d or never";
   // The API takes 0 for never, but a typed 0m means "at once".
-  return text === "never" ? 0 : secondsOf(text, expected, 1);
+  return text.toLowerCase() === "never" ? 0 : secondsOf(text, expected, 1);
 }
 
 /**
+ * Also reads what the pages print, such as "1 h 30 min".
  * @param {string} text
  * @param {string} expected
  */
-function secondsOf(text, expected, least = 0) {
-  const [, amount, unit] = /^(\d{1,7}) ?([dhms])$/.exec(text) ?? [];
-  if (!unit || Number(amount) < least) {
+export function secondsOf(text, expected, least = 0) {
+  const [whole, ...amounts] = DURATION_PATTERN.exec(text.toLowerCase().replace(/\s|(?<=m)in/g, "")) ?? [];
+  const seconds = amounts.reduce((sum, amount, index) => sum + Number(amount ?? 0) * UNITS[index][1], 0) / 1000;
+  if (!whole || seconds < least) {
     throw new Objection(`“${text}” is not ${expected}`);
   }
-  return Number(amount) * UNITS[unit];
+  return seconds;
 }

@@ -4,6 +4,7 @@
  */
 import { chosen, isInPortal, link } from "./address.js";
 import { Failure, ask, now, token } from "./api.js";
+import { lacksData, noDataPage, notePrimary } from "./availability.js";
 import { introduction, meet } from "./caller.js";
 import { element, heading, renew } from "./dom.js";
 import { beginLoading, endLoading, isLoading } from "./loading.js";
@@ -11,8 +12,10 @@ import { attachSidebar, navigation, routeOf } from "./navigation.js";
 import * as overview from "./overview.js";
 import { reportPresence } from "./presence.js";
 import { followSignOuts, isSignedOut } from "./sign-out.js";
+import { problemPage } from "./problem-page.js";
 import { noPrimary, silence, whichSite } from "./verdict.js";
 import { clock, sentence } from "./words.js";
+import { ZONE } from "./zone.js";
 
 const PAUSE = 5000;
 // Hosts answer within this time of a change, and so does a broker that follows.
@@ -63,13 +66,15 @@ async function read() {
     ask("ClusterService/GetClusterStatus"), ask("PoolService/ListPools", { pageSize: 1000 })
   ]);
   const site = { status, pools, hasMorePools: nextPageToken !== "" };
-  const { view, page, place } = routeOf(choice);
-  const before = latest?.address === address ? latest.data : undefined;
+  notePrimary(status.hasQuorum);
+  const { view, page: wanted, place } = routeOf(choice);
+  const page = lacksData(status) ? noDataPage : wanted;
+  const before = latest?.address === address && latest.page === page ? latest.data : undefined;
   const outcome = await page.read(choice, site, before).then((data) => ({ data }), (failure) => {
     if (!PROBLEMS.includes(failure.code)) {
       throw failure;
     }
-    return { problem: failure.message };
+    return { problem: failure };
   });
   return { ...outcome, address, place, choice, view, page, site, time: now() };
 }
@@ -80,12 +85,12 @@ function show(hasMoved) {
   part("search").hidden = false;
   document.body.classList.toggle("old", !site.status.hasQuorum);
   renew(part("site"), site.status.siteId);
-  renew(part("freshness"), `Updated ${clock(time)} (broker ${site.status.header.broker})`);
+  renew(part("freshness"), `Updated ${clock(time)} (broker ${site.status.header.broker}). Times are in ${ZONE}.`);
   renew(part("pages"), navigation(view));
   renew(part("alarm"), !site.status.hasQuorum && page !== overview && noPrimary(site.status));
   const focused = document.activeElement;
   renew(part("page"), element("div", { "data-key": place }, problem
-    ? [heading("This page cannot be shown"), element("p", null, sentence(problem))]
+    ? problemPage(problem)
     : page.show(data, site, choice, () => latest?.address === location.hash && show(false))));
   const title = part("page").querySelector("h1");
   document.title = `${title.textContent} – Usher`;
@@ -107,6 +112,7 @@ function showFailure(failure) {
       show(false);
     }
     document.body.classList.add("old");
+    notePrimary(failure.reason !== "NO_PRIMARY");
     document.title = "Not responding – Usher";
     renew(part("alarm"), silence(failure, latest, now()));
     return;

@@ -2,7 +2,7 @@
 import { ask, now } from "./api.js";
 import { may } from "./caller.js";
 import { state } from "./dom.js";
-import { count } from "./words.js";
+import { count, many } from "./words.js";
 
 /** @typedef {{name: string, etag: string, state: string, commandLine: string, kind: string}} Application */
 /** @typedef {Application & {pools: string[], requiredLabels: object[]}} Resource */
@@ -58,7 +58,7 @@ function check({ pools, commandLine, requiredLabels }) {
   return ask("ApplicationService/CheckApplication", { pools, commandLine, requiredLabels }).then(
     ({ missingHosts, answeredHostCount }) => missingHosts.count === 0 ? null : {
       level: missingHosts.count === answeredHostCount ? "bad" : "warning",
-      text: `not installed on ${count(missingHosts.count)} of ${count(answeredHostCount)} hosts`
+      text: `not installed on ${count(missingHosts.count)} of ${many(answeredHostCount, "host")}`
     },
     (failure) => ({ level: "notice", text: `enabled, but not checked: ${failure.message}` }));
 }

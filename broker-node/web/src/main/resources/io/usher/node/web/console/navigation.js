@@ -1,4 +1,5 @@
 // The pages of the console, and the sidebar that links to them.
+import { seesActivity } from "./activity.js";
 import { link } from "./address.js";
 import * as audit from "./audit.js";
 import * as backups from "./backups.js";
@@ -23,17 +24,17 @@ import * as settings from "./settings.js";
 import { symbol } from "./symbols.js";
 import * as users from "./users.js";
 
-/** @typedef {{ label: string, page: object, needs?: string }} Entry needs is a call that the page cannot do without */
+/** @typedef {{ label: string, page: object, isOffered?: () => boolean }} Entry */
 
 /** @type {Record<string, Record<string, Entry>>} */
 const GROUPS = {
   Monitor: {
     "": { label: "Overview", page: overview },
     sessions: { label: "Sessions", page: sessions },
-    users: { label: "Users", page: users },
+    users: { label: "Users", page: users, isOffered: seesActivity },
     reports: { label: "Reports", page: reports },
     notifications: { label: "Notifications", page: notifications },
-    changes: { label: "Audit log", page: audit, needs: "AuditService/ListAuditEntries" }
+    changes: { label: "Audit log", page: audit, isOffered: () => may("AuditService/ListAuditEntries") }
   },
   Desktops: {
     hosts: { label: "Hosts", page: hosts },
@@ -49,7 +50,7 @@ const GROUPS = {
     roles: { label: "Roles", page: roles },
     credentials: { label: "Credentials", page: credentials },
     branding: { label: "Branding", page: branding },
-    backups: { label: "Backups", page: backups, needs: "BackupService/SaveBackup" }
+    backups: { label: "Backups", page: backups, isOffered: () => may("BackupService/SaveBackup") }
   }
 };
 
@@ -59,7 +60,7 @@ const PAGES = Object.assign({}, ...Object.values(GROUPS));
 /** @param {string | null} current the view that is shown; null for none of these */
 export function navigation(current) {
   return Object.entries(GROUPS).map(([group, entries]) => element("div", { role: "group", "aria-label": group },
-    Object.entries(entries).filter(([, { needs }]) => !needs || may(needs)).map(([view, { label }]) =>
+    Object.entries(entries).filter(([, { isOffered }]) => isOffered?.() ?? true).map(([view, { label }]) =>
       element("a", { href: link({ view }), "data-view": view, "aria-current": view === current && "page" },
         symbol(view || "overview"), label))));
 }

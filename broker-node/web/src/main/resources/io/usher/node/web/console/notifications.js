@@ -2,7 +2,7 @@
 import { ask } from "./api.js";
 import { offer, offers } from "./dialog.js";
 import { bdi, card, heading, remark, state, table } from "./dom.js";
-import { dropRule, setRule } from "./notify.js";
+import { dropRule, setRule } from "./notification-form.js";
 import { clock, count, id, span, word } from "./words.js";
 
 const LATEST = 50;

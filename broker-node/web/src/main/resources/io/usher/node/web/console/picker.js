@@ -2,6 +2,7 @@
 import { bdi, element, remark, renew, state } from "./dom.js";
 import { controlIn } from "./controls.js";
 import { iconOf, listApplications } from "./installed.js";
+import { many } from "./words.js";
 
 /** @typedef {import("./installed.js").Application} Application */
 
@@ -110,7 +111,7 @@ export class ApplicationPicker {
       element("input", { type: "radio", name: "installed", oninput: () => this.#choose(application) }),
       element("span", { class: "icon" }),
       element("span", null, bdi(application.displayName),
-        missing > 0 && element("small", null, `Missing on ${missing} of ${hosts} hosts`)));
+        missing > 0 && element("small", null, `Missing on ${missing} of ${many(hosts, "host")}`)));
   }
 
   #filter() {

@@ -2,6 +2,7 @@
 import { idField } from "./fields.js";
 import { option, optional } from "./shell.js";
 import { dayAndTime, id, plain, sentence } from "./words.js";
+import { ZONE } from "./zone.js";
 
 // Minutes: users are warned this long before, and have this long to be logged off before a restart.
 const WARNING = 15;
@@ -65,7 +66,8 @@ export function plan(pools) {
 
 export function outlook({ schedule: { nextStartTimes, warnings } }) {
   return [
-    nextStartTimes.length > 0 ? `Next runs: ${nextStartTimes.map(dayAndTime).join("; ")}.` : "No upcoming runs.",
+    nextStartTimes.length > 0
+      ? `Next runs (${ZONE}): ${nextStartTimes.map(dayAndTime).join("; ")}.` : "No upcoming runs.",
     ...warnings.map(sentence)
   ];
 }

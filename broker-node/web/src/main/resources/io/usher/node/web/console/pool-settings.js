@@ -2,8 +2,10 @@
 import { link } from "./address.js";
 import { ask } from "./api.js";
 import { offer, offers } from "./dialog.js";
-import { bdi, element, heading, remark, table } from "./dom.js";
+import { bdi, card, element, heading, remark, table } from "./dom.js";
 import { newPool } from "./drain.js";
+import { moreFacts } from "./facts.js";
+import { summaryOf } from "./form.js";
 import { timeoutText } from "./kinds.js";
 import { deletePool, editPool, isDedicated } from "./pool-form.js";
 import { editPower, powerSummary } from "./power-form.js";
@@ -49,7 +51,9 @@ export function show(defaults, { pools, hasMorePools }) {
         ? table("Pool settings", [...wrapped, buttons], pools, (/** @type {Pool} */ { name }) => name)
         : remark("No pools yet."),
       hasMorePools && remark("The site has more pools than this page shows.")),
-    templatesCard(pools)
+    templatesCard(pools),
+    pools.length > 0 && card("All settings", pools.map((pool) => moreFacts(`Pool ${id(pool.name)}`,
+      () => [editPool(pool, defaults), editPower(pool)].flatMap(({ fields }) => summaryOf(fields)))))
   ];
 }
 
@@ -71,10 +75,10 @@ function columns(defaults) {
     { head: "Load balancing", cell: ({ method }) => word("BalancingMethod", method) },
     { head: "Seats per host", cell: (pool) => seats(pool, defaults) },
     {
-      head: "Sessions per user",
+      head: "Sessions per user", kind: "wide",
       cell: ({ oneSessionPerUser, userSessionLimit }) => oneSessionPerUser ? "1" : userSessionLimit || "no limit"
     },
-    { head: "Idle timeout", cell: ({ idleTimeout }) => timeoutText(idleTimeout ?? 0) },
+    { head: "Idle timeout", kind: "wide", cell: ({ idleTimeout }) => timeoutText(idleTimeout ?? 0) },
     { head: "Disconnected timeout", cell: timeout("disconnectedTimeout") },
     { head: "Linger timeout", kind: "wide", cell: timeout("lingerTimeout") },
     { head: "Min. open hosts", kind: "wide", cell: ({ minOpenHosts }) => count(minOpenHosts) },

@@ -4,6 +4,7 @@ import { Objection } from "./dialog.js";
 import { update } from "./form.js";
 import { durationText, linesOf } from "./kinds.js";
 import { option } from "./shell.js";
+import { templateCheck } from "./template-check.js";
 import { id, many } from "./words.js";
 
 /**
@@ -57,11 +58,16 @@ export const POWER_SETTINGS = declared("Pool", {
 /** @param {Pool} pool */
 export function editPower(pool) {
   const { name } = pool;
+  const change = update("pool", pool, ["pool", "update", id(name)], POWER_SETTINGS);
+  const check = templateCheck(pool);
   return {
     title: `Power settings of pool ${id(name)}`, method: "PoolService/UpdatePool",
     about: "Applies to hosts that have a machine. A host with a session is never stopped.",
-    ...update("pool", pool, ["pool", "update", id(name)], POWER_SETTINGS),
-    verdict: (/** @type {{ pool: Settings }} */ answer) => consequences(pool, answer.pool)
+    ...change, fields: change.fields.flatMap((field) => field.name === "template" ? [field, check.field] : field),
+    verdict: async (/** @type {{ pool: Settings }} */ answer, /** @type {{ skipCheck: boolean }} */ { skipCheck }) => {
+      await check.require(answer.pool.template, skipCheck);
+      return consequences(pool, answer.pool);
+    }
   };
 }
 

@@ -20,5 +20,6 @@ export function dailyCharts(totals, days) {
   return days.length > 1 && element("div", { class: "charts", "data-key": "charts" },
     daily("Users", "Users", ({ users }) => users),
     daily("Hours connected", "Hours", ({ connected }) => Math.round(connected / 360) / 10),
-    daily("Turned away", "Failed or refused", (total) => total.failedSignIns + total.refusedLaunches, "warning"));
+    daily("Turned away", "Failed or refused", (total) =>
+      total.failedSignIns + total.refusedLaunches + total.failedLogons, "warning"));
 }

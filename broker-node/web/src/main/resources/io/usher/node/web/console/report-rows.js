@@ -1,4 +1,5 @@
 // The columns of the reports, on the page and in CSV.
+import { CSV_COLUMNS, TOTAL_COLUMNS } from "./contract.js";
 import { bar, bdi, burden, state } from "./dom.js";
 import { identityName } from "./names.js";
 import { userLink } from "./user-link.js";
@@ -73,57 +74,49 @@ export const EVENT_COLUMNS = [
   { head: "Detail", cell: why }
 ];
 
+/** The figures that are best when they are 0. */
+const FAILURE = /^(failed|refused)/;
+
 /**
- * @param {string} by day, user, resource or host
+ * @param {keyof typeof TOTAL_COLUMNS} by
  * @param {Total[]} totals
- * @returns {Column<Total>[]}
+ * @returns {Column<any>[]}
  */
 export function totalColumns(by, totals) {
   const longest = Math.max(3600, ...totals.map(({ connected }) => connected));
-  /** @type {(head: string, cell: (total: Total) => unknown) => Column<Total>} */
-  const number = (head, cell) => ({ head, kind: "number", cell });
-  const signIns = [
-    number("Sign-ins", ({ signIns }) => count(signIns)), number("Failed", ({ failedSignIns }) => burden(failedSignIns))
-  ];
+  const nameless = by === "group" ? "no known group" : "unknown name";
   return [
-    { head: by.charAt(0).toUpperCase() + by.slice(1), cell: ({ key }) => bdi(key || "unknown name") },
-    ...by === "user" ? [] : [number("Users", ({ users }) => count(users))],
-    ...by === "user" || by === "day" ? signIns : [],
-    number("Launches", ({ launches }) => count(launches)),
-    number("Refused", ({ refusedLaunches }) => burden(refusedLaunches)),
-    number("Failed logons", ({ failedLogons }) => burden(failedLogons)),
-    number("Connections", ({ connections }) => count(connections)),
     {
-      head: "Hours", kind: "level", cell: ({ connected }) => [bar(connected / longest), (connected / 3600).toFixed(1)]
+      head: by.charAt(0).toUpperCase() + by.slice(1), kind: by === "day" ? "time" : undefined,
+      cell: ({ key }) => bdi(key || nameless)
     },
-    { head: "Last", kind: "time wide", cell: ({ lastTime }) => clock(lastTime) }
+    ...TOTAL_COLUMNS[by].map(([head, field, unit]) => /** @type {Record<string, Column<any>>} */ ({
+      number: { head, kind: "number", cell: (total) => (FAILURE.test(field) ? burden : count)(total[field]) },
+      duration: { head, kind: "level", cell: (total) => [bar(total[field] / longest), hours(total[field])] },
+      time: { head, kind: "time wide", cell: (total) => clock(total[field]) }
+    })[unit])
   ];
 }
 
-/** @param {AccessEvent[]} events */
-export function eventsAsCsv(events) {
-  return [
-    ["time", "event", "user", "client_address", "client_name", "gateway", "resource", "host", "session", "detail",
-      "count", "position"],
-    ...events.map((event) => [
-      new Date(event.eventTime).toISOString(), plain(event.kind, "KIND_"), event.user, event.clientAddress,
-      event.clientName, event.gateway, id(event.resource), id(event.host), id(event.session), event.detail, event.count,
-      event.position
-    ])
-  ];
+/** @param {number} seconds */
+function hours(seconds) {
+  return (Math.floor(seconds) / 3600).toFixed(1);
 }
+
+/** @type {Record<string, (value: any) => string | number>} As `usher report --excel` writes each unit. */
+const CELLS = {
+  text: String, number: Number, name: id, word: (kind) => plain(kind, "KIND_"), duration: Math.floor,
+  time: (time) =>
+    new Date(time - new Date(time).getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace("T", " ")
+};
 
 /**
- * @param {Total[]} totals
- * @param {string} by
+ * The heads, and then the cells of each row.
+ * @param {Record<string, any>[]} rows
+ * @param {string} [by] what the rows are totals of; without it, they are events
  */
-export function totalsAsCsv(totals, by) {
-  return [
-    [by, "users", "sign_ins", "failed_sign_ins", "launches", "refused_launches", "connections", "connected_seconds",
-      "last_time"],
-    ...totals.map((total) => [
-      total.key, total.users, total.signIns, total.failedSignIns, total.launches, total.refusedLaunches,
-      total.connections, Math.floor(total.connected), new Date(total.lastTime).toISOString()
-    ])
-  ];
+export function asCsv(rows, by) {
+  const columns = by ? [[by, "key", "text"], ...CSV_COLUMNS.totals] : CSV_COLUMNS.events;
+  const cells = rows.map((row) => columns.map(([, field, unit]) => CELLS[unit](row[field])));
+  return [columns.map(([head]) => head), ...cells];
 }

@@ -1,16 +1,19 @@
 // The access record: totals, and for those who may see names, the latest events.
 import { ask, now } from "./api.js";
 import { may } from "./caller.js";
+import { REPORT_KINDS } from "./contract.js";
 import { saveCsv } from "./csv.js";
 import { announce } from "./dialog.js";
 import { element, heading, remark, state, table } from "./dom.js";
 import { PAGE, pager, selectFilter, textFilter } from "./paging.js";
 import { dailyCharts } from "./report-charts.js";
-import { EVENT_COLUMNS, eventsAsCsv, totalColumns, totalsAsCsv } from "./report-rows.js";
+import { EVENT_COLUMNS, asCsv, totalColumns } from "./report-rows.js";
 import { count, dayAndTime } from "./words.js";
+import { ZONE } from "./zone.js";
 
 /**
- * @typedef {{ label: string, by?: string, kinds?: string[] }} Report totals by something, or events of some kinds
+ * @typedef {{ label: string, by?: Parameters<typeof totalColumns>[0], kinds?: string[] }} Report totals by something,
+ *   or events of some kinds
  * @typedef {import("./paging.js").Choice} Choice
  * @typedef {{ gaps: { startTime: number | null, endTime: number }[], damagedFiles: string[] }} Omissions
  * @typedef {{ rows: any[], next: string, omissions: Omissions }} Page next is empty at the end
@@ -20,23 +23,12 @@ import { count, dayAndTime } from "./words.js";
 const REPORTS = {
   "": { label: "Totals by day", by: "day" },
   users: { label: "Totals by user", by: "user" },
+  groups: { label: "Totals by group", by: "group" },
   resources: { label: "Totals by resource", by: "resource" },
   hosts: { label: "Totals by host", by: "host" },
-  "sign-ins": {
-    label: "Sign-ins",
-    kinds: ["KIND_SIGN_IN", "KIND_SECOND_FACTOR", "KIND_SECOND_FACTOR_MISSING", "KIND_PASSWORD_CHANGED",
-      "KIND_SIGN_OUT"]
-  },
-  failures: {
-    label: "Failures",
-    kinds: ["KIND_SIGN_IN_FAILED", "KIND_SECOND_FACTOR_FAILED", "KIND_LAUNCH_REFUSED", "KIND_ENROLLMENT_REFUSED",
-      "KIND_RENEWAL_REFUSED"]
-  },
-  usage: {
-    label: "Usage",
-    kinds: ["KIND_LAUNCH", "KIND_LOGON", "KIND_CONNECT", "KIND_DISCONNECT", "KIND_SESSION_END", "KIND_SHADOW",
-      "KIND_END_REQUESTED"]
-  },
+  "sign-ins": { label: "Sign-ins", kinds: REPORT_KINDS["sign-ins"] },
+  failures: { label: "Failures", kinds: REPORT_KINDS.failures },
+  usage: { label: "Usage", kinds: REPORT_KINDS.usage },
   shadowing: { label: "Watching and control", kinds: ["KIND_SHADOW"] },
   events: { label: "All events", kinds: [] }
 };
@@ -53,7 +45,7 @@ const REST = 50;
 const seesNames = () => may("ReportService/ListAccessEvents");
 
 function offered() {
-  return Object.entries(REPORTS).filter(([, { by }]) => seesNames() || (by && by !== "user"));
+  return Object.entries(REPORTS).filter(([, { by }]) => seesNames() || (by && by !== "user" && by !== "group"));
 }
 
 /** @param {Choice} choice */
@@ -88,7 +80,7 @@ function filterOf(choice) {
 async function readPage({ by }, filter, { pageSize, from }) {
   if (by) {
     const { totals, nextPageToken, omissions } = await ask("ReportService/ListAccessTotals", {
-      filter, grouping: `GROUPING_${by.toUpperCase()}`, timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
+      filter, grouping: `GROUPING_${by.toUpperCase()}`, timeZone: ZONE,
       withoutNames: !seesNames(), pageSize, pageToken: from
     });
     return { rows: totals, next: nextPageToken, omissions };
@@ -128,7 +120,7 @@ async function save(choice) {
   if (from) {
     throw new Error(`the report has more than ${count(MOST_SAVED)} rows. Choose a shorter period, or use usher report`);
   }
-  saveCsv(`usher-${choice.only || "days"}.csv`, report.by ? totalsAsCsv(rows, report.by) : eventsAsCsv(rows.reverse()));
+  saveCsv(`usher-${choice.only || "days"}.csv`, asCsv(report.by ? rows : rows.reverse(), report.by));
 }
 
 /**
@@ -145,6 +137,7 @@ export function show({ rows, next, omissions }, site, choice) {
     element("div", { class: "card" },
       filters(choice),
       notes(omissions),
+      by === "group" && remark("Users count for each group of their latest sign-in, if that was within 30 days."),
       by === "day" && rows.length > 0 && dailyCharts(rows, daysOf(choice)),
       pager(by ?? "event", { shown: rows.length, next }, choice),
       rows.length === 0 ? remark(nothing(choice, next)) : table(label,

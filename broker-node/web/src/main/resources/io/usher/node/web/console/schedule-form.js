@@ -1,5 +1,6 @@
 // The form that edits a schedule. See dialog.js.
 import { Objection } from "./dialog.js";
+import { durationText, linesOf, secondsOf } from "./kinds.js";
 import { BATCH_FIELD, REPEATS, choiceOf, cron, outlook } from "./plan.js";
 import { option, optional } from "./shell.js";
 import { id, plain } from "./words.js";
@@ -15,8 +16,6 @@ import { id, plain } from "./words.js";
 
 const ACTIONS = ["message", "drain", "drain-until-restart", "disable", "log-off", "reset", "reboot", "enable"];
 
-// In milliseconds, the largest first.
-const UNITS = new Map([["h", 3600000], ["m", 60000], ["s", 1000], ["ms", 1]]);
 
 /**
  * @param {Schedule} schedule
@@ -133,9 +132,8 @@ function localTime(milliseconds) {
  * @param {Step} step
  */
 function lineOf({ offset, action, text }) {
-  const milliseconds = Math.round((offset ?? 0) * 1000);
-  const [unit, size] = [...UNITS].find(([, length]) => milliseconds !== 0 && milliseconds % length === 0) ?? ["s", 1];
-  return `${milliseconds / size}${unit}=${plain(action, "ACTION_")}${text ? `:${text}` : ""}`;
+  const time = `${Number(offset) < 0 ? "-" : ""}${durationText(Math.abs(Number(offset)))}`;
+  return `${time}=${plain(action, "ACTION_")}${text ? `:${text}` : ""}`;
 }
 
 /**
@@ -143,14 +141,13 @@ function lineOf({ offset, action, text }) {
  * @returns {Step[]} in order of time
  */
 function stepsOf(lines) {
-  return lines.split("\n").map((line) => line.trim()).filter(Boolean).map((line) => {
-    const [, amount, unit = "", action = "", text = ""] =
-      /^(-?\d{1,9}) *(h|ms?|s) *= *([a-z-]+)(?::(.+))?$/.exec(line) ?? [];
+  return linesOf(lines).map((line) => {
+    const [, sign, time = "", action = "", text = ""] = /^(-?)([^=]+)= *([a-z-]+)(?::(.+))?$/.exec(line) ?? [];
     if (!ACTIONS.includes(action) || (action === "message") !== Boolean(text)) {
-      throw new Objection(`“${line}” is not a step: write a time in h, m or s, “=” and an action; `
+      throw new Objection(`“Steps”: “${line}” is not a step: write a time in h, m or s, “=” and an action; `
         + "after “message” also a colon and the text");
     }
-    const offset = Number(amount) * (UNITS.get(unit) ?? 0) / 1000;
+    const offset = (sign ? -1 : 1) * secondsOf(time.trim(), "a time for “Steps”; enter one such as -10m or 1h30m") || 0;
     return { offset, action: `ACTION_${action.toUpperCase().replaceAll("-", "_")}`, text };
   }).sort((one, other) => one.offset - other.offset);
 }

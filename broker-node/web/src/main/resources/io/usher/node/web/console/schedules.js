@@ -5,14 +5,15 @@ import { offer, offers } from "./dialog.js";
 import { element, heading, remark, state, table } from "./dom.js";
 import { dropSchedule, plan, repetition } from "./plan.js";
 import { editSchedule } from "./schedule-form.js";
-import { dayAndTime, id, sentence, span, word } from "./words.js";
+import { dayAndTime, id, many, sentence, span, word } from "./words.js";
+import { ZONE } from "./zone.js";
 
 const COLUMNS = [
   { head: "Schedule", cell: ({ name }) => id(name) },
   { head: "Pool", cell: hosts },
   { head: "When", cell: repetition },
   { head: "Steps", kind: "time", cell: ({ steps }) => element("ul", { class: "findings" }, steps.map(step)) },
-  { head: "Next run", kind: "wrapped", cell: progress }
+  { head: `Next run (${ZONE})`, kind: "wrapped", cell: progress }
 ];
 
 export function read() {
@@ -52,7 +53,7 @@ function isUnderWay({ latestStartTime, givenUp, stepsDone, steps, batchNumber })
 function progress(schedule) {
   const { latestStartTime, givenUp, stepsDone, steps, batchNumber, batchHosts, warnings } = schedule;
   const [next] = schedule.nextStartTimes;
-  const stage = stepsDone < steps.length ? `${stepsDone} of ${steps.length} steps done` : "waiting for its hosts";
+  const stage = stepsDone < steps.length ? `${stepsDone} of ${many(steps.length, "step")} done` : "waiting for its hosts";
   const batch = batchNumber > 0 && element("div", null, `Batch ${batchNumber}: ${batchHosts.map(id).join(", ")}`);
   return [
     isUnderWay(schedule) && [state("warning", `in progress, ${stage}`), batch],

@@ -82,7 +82,7 @@ function sessionButtons(session) {
  * @param {Session} session
  */
 function shadowLinks(session) {
-  return isInPortal() && session.state === "STATE_ACTIVE" && [["Watch", "view"], ["Control", "control"]]
+  return isInPortal() && [["Watch", "view"], ["Control", "control"]]
     .map(([label, mode]) => element("a", {
       class: "button", href: `/shadow.html?${new URLSearchParams({ session: id(session.name), mode })}`,
       target: "_blank", "aria-label": `${label} the session of ${isolated(session.user)} in a new tab`

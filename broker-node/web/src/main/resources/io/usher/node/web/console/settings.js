@@ -5,7 +5,8 @@ import { editBranding } from "./branding.js";
 import { may } from "./caller.js";
 import { editSection, isConfigured, machineNote, readSections, removeSection } from "./config-form.js";
 import { offer } from "./dialog.js";
-import { actions, bdi, card, element, heading, remark, state } from "./dom.js";
+import { actions, card, element, heading, remark, state } from "./dom.js";
+import { facts, moreFacts } from "./facts.js";
 import { summaryOf } from "./form.js";
 import { withMenu } from "./menu.js";
 import { uploadCertificate } from "./portal-certificate.js";
@@ -42,7 +43,9 @@ export function show({ site, securitySettings, branding, sections }, { status })
  * @param {import("./change.js").Change & { fields: import("./controls.js").Field[] }} change
  */
 function formCard(title, change) {
-  return card(title, actions(offer("Edit", change)), facts(summaryOf(change.fields)));
+  const advanced = summaryOf(change.fields, ({ group }) => group);
+  return card(title, actions(offer("Edit", change)), facts(summaryOf(change.fields, ({ group }) => !group)),
+    advanced.length > 0 && moreFacts("Advanced", () => advanced));
 }
 
 /**
@@ -98,10 +101,4 @@ function valueText({ secret, type, values }) {
     case "TYPE_MULTILINE": return many(values[0].split("-----BEGIN ").length - 1, "certificate");
     default: return values.join(", ");
   }
-}
-
-/** @param {string[][]} pairs of a label and its value */
-function facts(pairs) {
-  return element("dl", null, pairs.map(([label, value]) =>
-    element("div", null, element("dt", null, label), element("dd", null, bdi(value)))));
 }

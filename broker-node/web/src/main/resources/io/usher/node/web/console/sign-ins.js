@@ -2,6 +2,7 @@
 import { askActivity } from "./activity.js";
 import { ask, now } from "./api.js";
 import { may } from "./caller.js";
+import { REPORT_KINDS } from "./contract.js";
 import { offer } from "./dialog.js";
 import { actions, bdi, card, element, remark, state, table } from "./dom.js";
 import { EVENT_COLUMNS, isCrash, logonFailure, spoken } from "./report-rows.js";
@@ -17,9 +18,8 @@ import { clock, id, isolated, plain } from "./words.js";
 
 const WEEK = 7 * 24 * 3_600_000;
 const LATEST = 10;
-export const FAILURES = [
-  "KIND_SIGN_IN_FAILED", "KIND_SECOND_FACTOR_FAILED", "KIND_LAUNCH_REFUSED", "KIND_LOGON_FAILED"
-];
+/** Those of people, without the refused certificates of machines. */
+export const FAILURES = REPORT_KINDS.failures.filter((kind) => !/ENROLLMENT|RENEWAL/.test(kind));
 
 /** @type {import("./report-rows.js").Column<SignIn>[]} */
 const COLUMNS = [
@@ -113,11 +113,11 @@ export function signInCard({ signIns, isHidden, events }, user) {
   return card("Sign-ins",
     signIns.length > 0
       ? table("Current sign-ins", COLUMNS, signIns, (/** @type {SignIn} */ one) => `${signIns.indexOf(one)}`)
-      : remark(isHidden ? "To see sign-ins and decisions you need the role reporter." : "Not signed in at a portal."),
+      : remark(isHidden ? "Your role cannot see them. That takes the role reporter." : "Not signed in at a portal."),
     element("h3", null, seesOnlyProblems() ? "Problems since the latest sign-in" : "Latest attempts, within 7 days"),
     events?.length
       ? table("Attempts", columns, events, (/** @type {AccessEvent} */ { position }) => position)
-      : remark(events ? "None." : "To see them you need the role operator or reporter, and an access record."),
+      : remark(events ? "None." : "Your role cannot see them. That takes the role operator or reporter."),
     actions(offer("Unlock", unlock(user)), signIns.length > 0 && offer("Sign out", signOut(user))));
 }
 

@@ -1,9 +1,9 @@
 // The pools that create their hosts from a template: versions, progress and failures. See dialog.js.
 import { link } from "./address.js";
-import { ask } from "./api.js";
 import { offer, offers } from "./dialog.js";
 import { actions, bdi, card, element, remark, renew, state, table } from "./dom.js";
 import { option, optional } from "./shell.js";
+import { checkTemplate } from "./template-check.js";
 import { clock, count, id, many } from "./words.js";
 
 /** @typedef {{ number: number, template: string, paused: boolean, failure: import("./power.js").Failure }} Version */
@@ -12,9 +12,6 @@ import { clock, count, id, many } from "./words.js";
  *   trialCount: number, outdatedCount: number, releasedCount: number }} Status
  */
 /** @typedef {{ name: string, etag: string, template: string, maxMachines: number, templateStatus: Status }} Pool */
-
-// A driver may wait for a hypervisor that does not answer.
-const CHECK_TIMEOUT = 45_000;
 
 /** @type {{ head: string, kind: string, cell: (pool: Pool) => unknown }[]} */
 const COLUMNS = [
@@ -104,7 +101,7 @@ async function check({ name }) {
   dialog.oncancel = null;
   dialog.showModal();
   try {
-    renew(result, checkResult(await ask("PoolService/CheckTemplate", { name }, CHECK_TIMEOUT)));
+    renew(result, checkResult(await checkTemplate(name)));
   } catch (failure) {
     renew(result, state("bad", /** @type {Error} */ (failure).message));
   }

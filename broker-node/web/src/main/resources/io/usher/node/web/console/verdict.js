@@ -1,5 +1,6 @@
 // Whether the site is healthy, and if not, its problems.
 import { isInPortal, link } from "./address.js";
+import { NO_PRIMARY } from "./availability.js";
 import { element, heading, state } from "./dom.js";
 import { leaderless, troubles } from "./health.js";
 import { clock, count, many, sentence, span } from "./words.js";
@@ -43,8 +44,10 @@ export function silence(failure, latest, now) {
   const broker = status?.header.broker;
   const others = status?.brokers.filter((other) => other.broker !== broker && !other.error) ?? [];
   const another = new Intl.ListFormat("en", { type: "disjunction" }).format(others.map((other) => other.broker));
-  return alarm(`${broker ?? "The site"} is not responding`, [
-    element("p", null, failure.code === "unreachable" ? "It cannot be reached." : sentence(failure.message)),
+  const isLeaderless = failure.reason === "NO_PRIMARY";
+  return alarm(isLeaderless ? "No primary" : `${broker ?? "The site"} is not responding`, [
+    element("p", null, failure.code === "unreachable" ? "It cannot be reached."
+      : sentence(isLeaderless ? NO_PRIMARY : failure.message), " Nothing can be changed meanwhile."),
     latest && element("p", null, `The data below is ${span((now - latest.time) / 1000)} old (updated `
       + `${clock(latest.time)}).${another ? ` The site may still be available: try the console on ${another}.` : ""}`)
   ]);

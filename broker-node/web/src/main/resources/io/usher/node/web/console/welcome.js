@@ -12,7 +12,8 @@ import { troubleList } from "./verdict.js";
 export async function readWelcome({ status, pools }) {
   const { resources } = await ask("ResourceService/ListResources", { pageSize: 1 });
   const has = { host: pools.some(({ hostCount }) => hostCount > 0), resource: resources.length > 0 };
-  return has.host && has.resource || !status.hasQuorum ? null : has;
+  return has.host && has.resource || !status.hasQuorum
+    ? null : { ...has, gateway: (await ask("GatewayService/ListGateways")).gateways.length > 0 };
 }
 
 export function welcome(has, { status, pools }) {
@@ -27,7 +28,7 @@ export function welcome(has, { status, pools }) {
         offer("Add a host", addMachine("host", pools), next(!has.host))),
       step("Publish a desktop", has.resource, "Makes a desktop available to users. Add a host first to create a pool.",
         pools.length > 0 && offer("Publish", publish({ pools, folders: [] }), next(has.host))),
-      step("Add a gateway", false, "Users connect to a gateway. The first broker's machine may already run one.",
+      step("Add a gateway", has.gateway, "Users connect to a gateway.",
         offer("Add a gateway", addMachine("gateway"))),
       step("Add two more brokers", status.brokers.length >= 3, "With three, the site keeps working if one fails.",
         offer("Add a broker", addMachine("broker")))),

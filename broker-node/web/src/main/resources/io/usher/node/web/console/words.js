@@ -53,6 +53,7 @@ export const WORDS = {
     "CAUSE_MAINTENANCE": "started for a schedule",
     "CAUSE_TEMPLATE": "for the pool's template",
     "CAUSE_FAILURE": "after a failure",
+    "CAUSE_HIGH_LOAD": "because of high load",
     "CAUSE_LOG_OFF": "reset after log-off"
   },
   "LogonControl": {

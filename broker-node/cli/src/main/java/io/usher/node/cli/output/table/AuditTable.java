@@ -1,6 +1,5 @@
 package io.usher.node.cli.output.table;
 
-import io.usher.node.cli.output.AuditText;
 import io.usher.node.cli.output.Cell;
 import io.usher.node.cli.output.Column;
 import io.usher.node.cli.output.OutputFormat;
@@ -9,11 +8,10 @@ import io.usher.node.cli.output.StreamedTable;
 import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.output.Wording;
 import io.usher.proto.v1.AuditEntry;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Who changed what, in tables. */
 public final class AuditTable {
@@ -90,32 +88,40 @@ public final class AuditTable {
         return entry.getIdentity().isEmpty() ? "the brokers" : entry.getIdentity();
     }
 
-    /** The changed values if they fit on a line; otherwise only the affected objects. */
+    /** The first objects, with their changed settings unless they are new or gone. */
     private static String changes(AuditEntry entry) {
-        Map<String, List<AuditEntry.Change>> byObject = entry.getChangesList().stream()
-                .collect(Collectors.groupingBy(AuditEntry.Change::getObject, LinkedHashMap::new, Collectors.toList()));
-        boolean isShort = entry.getChangesCount() <= MAX_PER_LINE;
-        String summary = byObject.entrySet().stream()
+        List<String> objects = entry.getChangesList().stream()
+                .map(AuditEntry.Change::getObject)
+                .distinct()
+                .toList();
+        String summary = objects.stream()
                 .limit(MAX_PER_LINE)
-                .map(changed -> changed.getKey() + (isShort ? texts(changed.getValue()) : ""))
+                .map(object -> object + settings(entry, object))
                 .collect(Collectors.joining("; "));
-        int others = byObject.size() - MAX_PER_LINE;
+        int others = objects.size() - MAX_PER_LINE;
         if (entry.getHasMore()) {
             return summary + " and more";
         }
         return others > 0 ? summary + " and " + others + " more" : summary;
     }
 
-    private static String texts(List<AuditEntry.Change> changes) {
-        return changes.stream().map(AuditTable::text).collect(Collectors.joining(", ", " ", ""));
+    private static String settings(AuditEntry entry, String object) {
+        List<AuditEntry.Detail> own = entry.getDetailsList().stream()
+                .filter(detail -> detail.getObject().equals(object))
+                .toList();
+        boolean isWhole = own.size() > MAX_PER_LINE
+                && own.stream()
+                        .allMatch(detail -> detail.getBefore().isEmpty()
+                                || detail.getAfter().isEmpty());
+        return isWhole || own.isEmpty()
+                ? ""
+                : own.stream().map(AuditTable::text).collect(Collectors.joining(", ", " ", ""));
     }
 
-    private static String text(AuditEntry.Change change) {
-        return change.getField() + " " + value(change.getField(), change.getBefore()) + " -> "
-                + value(change.getField(), change.getAfter());
-    }
-
-    private static String value(String field, String value) {
-        return value.isEmpty() ? "''" : AuditText.of(field, value);
+    private static String text(AuditEntry.Detail detail) {
+        String values = Stream.of(detail.getBefore(), detail.getAfter())
+                .filter(value -> !value.isEmpty())
+                .collect(Collectors.joining(" -> "));
+        return detail.getLabel() + ": " + values.replace("\n", " / ");
     }
 }

@@ -2,9 +2,9 @@ package io.usher.node.cli.output.table;
 
 import io.usher.node.cli.output.Cell;
 import io.usher.node.cli.output.Column;
-import io.usher.node.cli.output.RuleText;
 import io.usher.node.cli.output.TableLayout;
 import io.usher.node.cli.output.Wording;
+import io.usher.node.wire.RuleText;
 import io.usher.proto.v1.Folder;
 import java.util.List;
 

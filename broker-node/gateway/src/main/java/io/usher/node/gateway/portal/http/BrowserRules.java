@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal.http;
 
 import com.google.common.util.concurrent.RateLimiter;
 import io.usher.node.gateway.config.PortalConfig;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.node.web.OriginCheck;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
@@ -84,7 +85,8 @@ public final class BrowserRules implements Handler<RoutingContext> {
             requireClientAddress(request, source);
         }
         if (isPost && !isJson(request)) {
-            throw new PortalException(415, "invalid_argument", "expected the header Content-Type: application/json");
+            throw new PortalException(
+                    415, GatewayReason.INVALID_ARGUMENT, "expected the header Content-Type: application/json");
         }
         // The desktop's page connects as it loads, which takes the desktop away from the user's other devices.
         if (isDesktop && List.of("cross-site", "same-site").contains("" + request.getHeader("sec-fetch-site"))) {
@@ -102,7 +104,7 @@ public final class BrowserRules implements Handler<RoutingContext> {
                     "expected the origin " + printable(source.origin()) + ", found " + printable(origins.toString())
                             + "; if users open the portal there through a proxy, set portal.public-url");
             throw new PortalException(
-                    403, "permission_denied", "expected the portal's own address in the header Origin");
+                    403, GatewayReason.PERMISSION_DENIED, "expected the portal's own address in the header Origin");
         }
     }
 
@@ -117,7 +119,8 @@ public final class BrowserRules implements Handler<RoutingContext> {
     private void requireClientAddress(HttpServerRequest request, RequestSource source) {
         if (source.route() == RequestSource.Route.ANONYMOUS) {
             log(source, "this address is in portal.proxies; have it send the browser's address in X-Forwarded-For");
-            throw new PortalException(403, "permission_denied", "expected an address in the header X-Forwarded-For");
+            throw new PortalException(
+                    403, GatewayReason.PERMISSION_DENIED, "expected an address in the header X-Forwarded-For");
         }
         if (source.route() == RequestSource.Route.DIRECT
                 && request.headers().contains(RequestSource.FORWARDED_FOR)

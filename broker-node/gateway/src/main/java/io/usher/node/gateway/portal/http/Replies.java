@@ -7,6 +7,8 @@ import io.grpc.Status;
 import io.usher.client.CallFailedException;
 import io.usher.core.model.power.PowerFailure;
 import io.usher.node.gateway.CallFailures;
+import io.usher.node.rdp.GatewayReason;
+import io.usher.node.rdp.Reason;
 import io.usher.node.web.StaticFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -54,7 +56,7 @@ public final class Replies {
     public static Handler<RoutingContext> files(String prefix, StaticFiles files) {
         return context -> files.find(context.vertx(), context.normalizedPath().substring(prefix.length()))
                 .map(file -> file.orElseThrow(
-                        () -> new PortalException(404, "not_found", "page not found; the portal is at /")))
+                        () -> new PortalException(404, GatewayReason.NOT_FOUND, "page not found; the portal is at /")))
                 .onSuccess(file -> StaticFiles.sendCacheable(context, file))
                 .onFailure(context::fail);
     }
@@ -64,19 +66,19 @@ public final class Replies {
         PortalException refusal = context.failure() == null || context.statusCode() < 500
                 ? new PortalException(
                         context.statusCode(),
-                        "invalid_argument",
+                        GatewayReason.INVALID_ARGUMENT,
                         context.statusCode() == 413 ? TOO_LARGE : "malformed request")
                 : refusal(new Exchange(context), context.failure());
         if (!context.response().headWritten() && !context.response().closed()) {
             context.response().setStatusCode(refusal.status());
-            context.json(JsonObject.of("code", refusal.reason(), "message", refusal.getMessage()));
+            context.json(JsonObject.of("code", refusal.reason().code(), "message", refusal.getMessage()));
         }
     }
 
     /** Logs a refusal, unless another one has just been logged. */
-    public void log(Exchange exchange, String reason, String text) {
+    public void log(Exchange exchange, Reason reason, String text) {
         if (lines.tryAcquire()) {
-            LOG.info("refused client={} reason={}: {}", exchange.client().getHostAddress(), reason, text);
+            LOG.info("refused client={} reason={}: {}", exchange.client().getHostAddress(), reason.code(), text);
         }
     }
 
@@ -88,22 +90,23 @@ public final class Replies {
             }
             if (cause instanceof CallFailedException) {
                 String reason = CallFailures.reason(cause);
-                log(exchange, reason, CallFailures.message(cause));
+                log(exchange, new Reason.Other(reason), CallFailures.message(cause));
                 if (CallFailures.isTransient(cause)) {
-                    return new PortalException(503, "unavailable", "no broker responded in time; try again");
+                    return new PortalException(
+                            503, GatewayReason.UNAVAILABLE, "no broker responded in time; try again");
                 }
                 // If the broker rejects the gateway's credentials, that must not sign the user out.
                 boolean isAboutGateway = Status.fromThrowable(cause).getCode() == Status.Code.UNAUTHENTICATED;
                 return new PortalException(
                         409,
-                        isAboutGateway ? "permission_denied" : forUser(reason, cause),
+                        isAboutGateway ? GatewayReason.PERMISSION_DENIED : new Reason.Other(forUser(reason, cause)),
                         "request refused; see the gateway log");
             }
         }
         if (lines.tryAcquire()) {
             LOG.warn("a request of client={} failed", exchange.client(), failure);
         }
-        return new PortalException(500, "internal", "internal error; see the gateway log");
+        return new PortalException(500, GatewayReason.INTERNAL, "internal error; see the gateway log");
     }
 
     /** Tells apart the causes for which the page has a sentence of its own. */

@@ -1,6 +1,8 @@
 package io.usher.node.gateway.portal.rdp;
 
 import io.usher.node.gateway.portal.http.SharedTicks;
+import io.usher.node.rdp.GatewayReason;
+import io.usher.node.rdp.Reason;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -91,8 +93,8 @@ public final class DesktopRelay {
     public void start() {
         long first = SharedTicks.firstDelay(Duration.ofMillis(HEARTBEAT_MILLIS)).toMillis();
         timer = vertx.setPeriodic(first, HEARTBEAT_MILLIS, tick -> beat());
-        browser.closeHandler(closed -> end("browser_closed"));
-        browser.exceptionHandler(cause -> broke("browser_closed", cause));
+        browser.closeHandler(closed -> end(GatewayReason.BROWSER_CLOSED));
+        browser.exceptionHandler(cause -> broke(GatewayReason.BROWSER_CLOSED, cause));
         browser.binaryMessageHandler(message -> {
             try {
                 received(message);
@@ -141,8 +143,8 @@ public final class DesktopRelay {
             watch.flatMap(reader -> reader.read(bytes))
                     .ifPresentOrElse(given -> hostEnded(socket, given), () -> toBrowser.add(bytes));
         });
-        socket.exceptionHandler(cause -> broke("host_closed", cause));
-        socket.endHandler(closed -> end("host_closed"));
+        socket.exceptionHandler(cause -> broke(GatewayReason.HOST_CLOSED, cause));
+        socket.endHandler(closed -> end(GatewayReason.HOST_CLOSED));
     }
 
     /** The browser's client does not get these last bytes: it would end the connection before the page knows why. */
@@ -172,7 +174,7 @@ public final class DesktopRelay {
         beats++;
         boolean isConnected = sequence.filter(ConnectionSequence::isOver).isPresent();
         if (!isConnected && beats >= (hasAsked ? BEATS_TO_CONNECT : BEATS_TO_ASK)) {
-            fail(new RelayException("timeout", "the browser did not finish connecting in time"));
+            fail(new RelayException(GatewayReason.TIMEOUT, "the browser did not finish connecting in time"));
             return;
         }
         if (isConnected && beats % BEATS_TO_CHECK == 0) {
@@ -191,26 +193,31 @@ public final class DesktopRelay {
 
     private void endIfMoved(boolean hasMoved) {
         if (hasMoved && !hasEnded) {
-            fail(new RelayException("host_unreachable", "another gateway has taken over the agentless host"));
+            fail(new RelayException(
+                    GatewayReason.HOST_UNREACHABLE, "another gateway has taken over the agentless host"));
         }
     }
 
     private void fail(Throwable cause) {
         if (cause instanceof RelayException known) {
-            LOG.info("ended client={} reason={}: {}", browser.remoteAddress(), known.reason(), known.getMessage());
+            LOG.info(
+                    "ended client={} reason={}: {}",
+                    browser.remoteAddress(),
+                    known.reason().code(),
+                    known.getMessage());
             end(known.reason());
         } else {
             LOG.warn("desktop connection of client={} failed", browser.remoteAddress(), cause);
-            end("internal");
+            end(GatewayReason.INTERNAL);
         }
     }
 
-    private void broke(String reason, Throwable cause) {
+    private void broke(Reason reason, Throwable cause) {
         LOG.debug("desktop connection of client={} was lost", browser.remoteAddress(), cause);
         end(reason);
     }
 
-    private void end(String reason) {
+    private void end(Reason reason) {
         toBrowser.flush();
         if (hasEnded) {
             return;
@@ -219,7 +226,8 @@ public final class DesktopRelay {
         vertx.cancelTimer(timer);
         host.ifPresent(NetSocket::close);
         if (!browser.isClosed()) {
-            browser.writeTextMessage(ending.map(HostEnding::reason).orElse(reason));
+            browser.writeTextMessage(
+                    ending.map(HostEnding::reason).orElse(reason).code());
             browser.close();
         }
         admission.ended();

@@ -8,6 +8,7 @@ import io.usher.node.nla.NlaClient;
 import io.usher.node.nla.NlaException;
 import io.usher.node.nla.WindowsAccount;
 import io.usher.node.nla.WindowsDomain;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.node.wire.Sockets;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -64,8 +65,8 @@ final class HostAuthenticator {
     /** Returns the account that the host has accepted, or fails with a {@link RelayException}. */
     Future<WindowsAccount> authenticate(NetSocket socket, Peer peer, String user, NlaLogon logon) {
         if (logon.password().isEmpty()) {
-            return Future.failedFuture(
-                    new RelayException("windows_password_needed", "the host requires NLA, and so a password"));
+            return Future.failedFuture(new RelayException(
+                    GatewayReason.WINDOWS_PASSWORD_NEEDED, "the host requires NLA, and so a password"));
         }
         return Future.fromCompletionStage(domain.get(), vertx.getOrCreateContext())
                 .compose(present -> attempt(clientFor(present), socket, peer, user, logon));
@@ -116,7 +117,7 @@ final class HostAuthenticator {
 
     private static Future<Void> unproven(NlaLogon logon, String why) {
         return Future.failedFuture(new RelayException(
-                "host_certificate",
+                GatewayReason.HOST_CERTIFICATE,
                 "Kerberos in windows.domain did not prove the new certificate of " + logon.host() + ": " + why));
     }
 
@@ -154,15 +155,15 @@ final class HostAuthenticator {
     private static RelayException forPage(NlaException failure, WindowsAccount account) {
         String message = "account='" + account + "': " + failure.getMessage();
         return switch (failure.kind()) {
-            case WRONG_PASSWORD -> new RelayException("windows_password_refused", message);
-            case PASSWORD_EXPIRED -> new RelayException("windows_password_expired", message);
-            case ACCOUNT_LOCKED -> new RelayException("account_locked", message);
-            case LOGON_DENIED -> new RelayException("windows_logon_denied", message);
-            case ACCOUNT_RESTRICTED -> new RelayException("windows_account_restricted", message);
-            case WORKSTATION_DENIED -> new RelayException("windows_workstation_denied", message);
-            case NTLM_BLOCKED -> new RelayException("windows_ntlm_blocked", message);
-            case OUTDATED_HOST -> new RelayException("host_needs_client", message);
-            case FAILED -> new RelayException("nla_failed", message);
+            case WRONG_PASSWORD -> new RelayException(GatewayReason.WINDOWS_PASSWORD_REFUSED, message);
+            case PASSWORD_EXPIRED -> new RelayException(GatewayReason.WINDOWS_PASSWORD_EXPIRED, message);
+            case ACCOUNT_LOCKED -> new RelayException(GatewayReason.ACCOUNT_LOCKED, message);
+            case LOGON_DENIED -> new RelayException(GatewayReason.WINDOWS_LOGON_DENIED, message);
+            case ACCOUNT_RESTRICTED -> new RelayException(GatewayReason.WINDOWS_ACCOUNT_RESTRICTED, message);
+            case WORKSTATION_DENIED -> new RelayException(GatewayReason.WINDOWS_WORKSTATION_DENIED, message);
+            case NTLM_BLOCKED -> new RelayException(GatewayReason.WINDOWS_NTLM_BLOCKED, message);
+            case OUTDATED_HOST -> new RelayException(GatewayReason.HOST_NEEDS_CLIENT, message);
+            case FAILED -> new RelayException(GatewayReason.NLA_FAILED, message);
         };
     }
 }

@@ -6,6 +6,7 @@ import io.usher.node.gateway.HostFailover;
 import io.usher.node.nla.HostHandshake;
 import io.usher.node.nla.WindowsDomain;
 import io.usher.node.rdp.FirstPacket;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.node.wire.HostNames;
 import io.usher.node.wire.Sockets;
 import io.usher.proto.v1.HostIdentity;
@@ -89,7 +90,7 @@ public final class HostConnector {
                         cause instanceof RelayException
                                 ? cause
                                 : new RelayException(
-                                        "host_unreachable",
+                                        GatewayReason.HOST_UNREACHABLE,
                                         destination.addresses() + ": " + Sockets.errorMessage(cause),
                                         cause)));
     }
@@ -146,8 +147,8 @@ public final class HostConnector {
                     && (confirm.getIntLE(SELECTED_PROTOCOL) == TLS || (offersNla && isNla(confirm)))) {
                 confirmed.tryComplete(confirm);
             } else {
-                confirmed.tryFail(
-                        new RelayException("host_needs_client", "the host accepts none of the offered protocols"));
+                confirmed.tryFail(new RelayException(
+                        GatewayReason.HOST_NEEDS_CLIENT, "the host accepts none of the offered protocols"));
             }
         });
         String ticket = destination.ticket();
@@ -185,7 +186,7 @@ public final class HostConnector {
             boolean isTrusted = verdict == Verdict.VERDICT_TRUSTED;
             if (!isTrusted && !(verdict == Verdict.VERDICT_KERBEROS_ONLY && presented.getNla())) {
                 throw new RelayException(
-                        "host_certificate",
+                        GatewayReason.HOST_CERTIFICATE,
                         "the host behind " + socket.remoteAddress() + " is not trusted: certificate SHA-256 "
                                 + presented.getCertificateSha256()
                                 + (presented.getNla() ? ", with NLA" : ", without NLA"));
@@ -209,7 +210,8 @@ public final class HostConnector {
         if (!isNla(confirm)) {
             // xrdp would show its logon window. A shared screen has no account.
             if (logon.password().isEmpty() && !logon.account().isEmpty()) {
-                throw new RelayException("host_password_needed", "the sign-in has no password for this host");
+                throw new RelayException(
+                        GatewayReason.HOST_PASSWORD_NEEDED, "the sign-in has no password for this host");
             }
             return Future.succeededFuture(new Connected(socket, answer, new ConnectionSequence(logon, TLS)));
         }
@@ -225,7 +227,8 @@ public final class HostConnector {
             Certificate certificate = socket.peerCertificates().get(0);
             return new HostCertificate(Buffer.buffer(certificate.getEncoded()), certificate.getPublicKey());
         } catch (SSLPeerUnverifiedException | CertificateEncodingException e) {
-            throw new RelayException("host_certificate", "the host presented no certificate: " + e.getMessage());
+            throw new RelayException(
+                    GatewayReason.HOST_CERTIFICATE, "the host presented no certificate: " + e.getMessage());
         }
     }
 }

@@ -2,6 +2,7 @@ package io.usher.node.gateway.portal.rdp;
 
 import io.usher.client.SiteClient;
 import io.usher.node.gateway.CallFailures;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.proto.v1.HostIdentity;
 import io.usher.proto.v1.HostIdentityServiceGrpc;
 import io.usher.proto.v1.HostTrust.Proof;
@@ -26,7 +27,7 @@ record SiteHostVerifier(SiteClient brokers, String host, Context context) implem
     public Future<Verdict> verify(HostIdentity presented) {
         return report(presented, Proof.PROOF_NONE)
                 .recover(cause -> Future.failedFuture(new RelayException(
-                        "unavailable", "could not verify " + host + ": " + CallFailures.message(cause))));
+                        GatewayReason.UNAVAILABLE, "could not verify " + host + ": " + CallFailures.message(cause))));
     }
 
     @Override

@@ -191,7 +191,7 @@ final class Tunnel {
             client.send(GatewayPackets.tunnelResponse(GatewayPackets.SUCCESS));
         } else if (verdict.cause() instanceof RelayException refusal) {
             client.send(GatewayPackets.tunnelResponse(GatewayPackets.TOKEN_REFUSED));
-            fail(TunnelFailure.TOKEN_REFUSED, refusal.reason() + ": " + refusal.getMessage());
+            fail(TunnelFailure.TOKEN_REFUSED, refusal.reason().code() + ": " + refusal.getMessage());
         } else {
             LOG.debug("the decision about a tunnel failed", verdict.cause());
             client.send(GatewayPackets.tunnelResponse(GatewayPackets.INTERNAL_ERROR));

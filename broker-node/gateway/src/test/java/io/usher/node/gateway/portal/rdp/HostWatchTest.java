@@ -35,7 +35,7 @@ class HostWatchTest {
         Buffer stream = HostBytes.of(script);
         for (int size = 1; size <= stream.length(); size++) {
             assertThat(inPieces(stream, size)
-                            .map(ending -> ending.kind() + " " + ending.reason())
+                            .map(ending -> ending.kind() + " " + ending.reason().code())
                             .orElse("nothing"))
                     .as("in pieces of %d bytes", size)
                     .isEqualTo(expected);

@@ -159,7 +159,7 @@ class TransferFilterTest {
             try {
                 new TransferFilter(ChannelRules.blocking(Set.of(Transfer.TRANSFER_CLIPBOARD_TO_HOST))).pass(stream);
             } catch (RelayException e) {
-                assertThat(e.reason()).isEqualTo("protocol");
+                assertThat(e.reason().code()).isEqualTo("protocol");
                 refused++;
             }
         }

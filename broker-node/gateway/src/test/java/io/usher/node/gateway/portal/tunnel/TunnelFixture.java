@@ -14,6 +14,7 @@ import io.usher.node.pki.Holder;
 import io.usher.node.pki.PemFiles;
 import io.usher.node.pki.Purpose;
 import io.usher.node.rdp.FirstPacket;
+import io.usher.node.rdp.GatewayReason;
 import io.usher.node.tls.ReloadedTls;
 import io.usher.testing.FreePorts;
 import io.vertx.core.Deployable;
@@ -90,7 +91,7 @@ final class TunnelFixture implements Closeable {
             }
             case "slow" -> slowVerdict.future();
             case "bug" -> throw new IllegalStateException("a bug");
-            default -> Future.failedFuture(new RelayException("bad_token", "unknown token"));
+            default -> Future.failedFuture(new RelayException(GatewayReason.BAD_TOKEN, "unknown token"));
         };
     }
 

@@ -1,0 +1,4 @@
+@NullMarked
+package io.usher.node.power.reconcile;
+
+import org.jspecify.annotations.NullMarked;
