@@ -126,11 +126,13 @@ public final class Totals {
         if (kind == AccessKind.CONNECT || kind == AccessKind.DISCONNECT || kind == AccessKind.SESSION_END) {
             end(line.session(), time);
         }
-        if (hasBegun && isSelected && !isRepeat && COUNTED.contains(kind)) {
-            rowKeys.of(line, time).forEach(key -> row(key).ifPresent(row -> count(line, kind, row)));
+        boolean counts = hasBegun && !isRepeat && COUNTED.contains(kind);
+        List<String> ofRows = isSelected && (counts || kind == AccessKind.CONNECT) ? rowKeys.of(line, time) : List.of();
+        if (counts) {
+            ofRows.forEach(key -> row(key).ifPresent(row -> count(line, kind, row)));
         }
         if (kind == AccessKind.CONNECT) {
-            open(line, isSelected ? rowKeys.of(line, time) : List.of(), time);
+            open(line, ofRows, time);
         }
         if (isAboutResources) {
             resources.take(line, kind, isSelected).ifPresent(failed -> handBack(line, failed, time));

@@ -32,7 +32,7 @@ record AuditListing(ListAuditEntriesRequest request) {
             .map(StoredNames::of)
             .collect(Collectors.toUnmodifiableSet());
 
-    /** An answer has each value twice, and clients accept 4 MiB. */
+    /** An answer has each change twice, and clients accept 4 MiB. */
     private static final int CHARACTERS_OF_PAGE = 500_000;
 
     /** Tokens pass between brokers during an upgrade, so the filters keep their form. */
@@ -77,7 +77,10 @@ record AuditListing(ListAuditEntriesRequest request) {
 
     private static int characters(AuditEntry entry) {
         return entry.changes().stream()
-                .mapToInt(change -> change.before().length() + change.after().length())
+                .mapToInt(change -> change.object().length()
+                        + change.field().length()
+                        + change.before().length()
+                        + change.after().length())
                 .sum();
     }
 

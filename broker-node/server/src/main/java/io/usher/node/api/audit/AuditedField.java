@@ -2,6 +2,8 @@ package io.usher.node.api.audit;
 
 import static java.util.Map.entry;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.usher.core.model.LogPosition;
 import io.usher.core.model.StoredNames;
@@ -36,8 +38,20 @@ import java.util.stream.Stream;
  *
  * @param path as the core names it, such as settings.hosts.maxSessions
  * @param type of the value, or of the items of a list
+ * @param hasParts whether that type has several components
  */
-record AuditedField(String kind, String path, Class<?> type, boolean isList) {
+record AuditedField(
+        String kind,
+        String path,
+        Class<?> type,
+        boolean isList,
+        boolean hasParts,
+        Optional<SettingKey> setting,
+        String label) {
+    /** Describing a field takes reflection. The limit is for old entries, in which a user's text can pose as a part. */
+    private static final Cache<List<String>, AuditedField> KNOWN =
+            CacheBuilder.newBuilder().maximumSize(4_096).build();
+
     /** @param message has its settings in the API */
     private record Kind(List<Class<?>> records, Optional<Descriptor> message) {
         Kind(Descriptor message, Class<?>... records) {
@@ -123,20 +137,33 @@ record AuditedField(String kind, String path, Class<?> type, boolean isList) {
     /** @param object such as pools/office */
     static AuditedField of(String object, String path) {
         String kind = object.split("/", 2)[0];
+        return KNOWN.asMap().computeIfAbsent(List.of(kind, path), _ -> describe(kind, path, typeOf(kind, path)));
+    }
+
+    private static Type typeOf(String kind, String path) {
         List<Class<?>> records = KINDS.containsKey(kind) ? KINDS.get(kind).records() : List.of();
-        Type type = records.stream()
+        return records.stream()
                 .flatMap(root -> typeIn(root, path).stream())
                 .findFirst()
                 .orElse(
                         kind.equals("config") && isSwitch(path)
                                 ? boolean.class
                                 : ADDED.getOrDefault(path, String.class));
-        return of(kind, path, type);
     }
 
-    private static AuditedField of(String kind, String path, Type type) {
+    private static AuditedField describe(String kind, String path, Type type) {
+        Class<?> content = content(type);
+        Optional<SettingKey> setting = settingOf(kind, path);
         return new AuditedField(
-                kind, path, content(type), type instanceof ParameterizedType list && list.getRawType() == List.class);
+                kind,
+                path,
+                content,
+                type instanceof ParameterizedType list && list.getRawType() == List.class,
+                content.isRecord() && content.getRecordComponents().length > 1 && content != LogPosition.class,
+                setting,
+                setting.map(key -> key.declared().getLabel())
+                        .or(() -> kind.equals("config") ? SiteSections.CATALOG.label(path) : Optional.empty())
+                        .orElseGet(() -> LABELS.getOrDefault(path, spelledOut(path))));
     }
 
     private static boolean isSwitch(String key) {
@@ -163,15 +190,14 @@ record AuditedField(String kind, String path, Class<?> type, boolean isList) {
 
     /** A component of its value, or of each of its items. */
     AuditedField part(String name) {
-        return of(kind, path + "." + name, typeIn(type, name).orElse(String.class));
+        return KNOWN.asMap()
+                .computeIfAbsent(
+                        List.of(kind, path, name),
+                        _ -> describe(
+                                kind, path + "." + name, typeIn(type, name).orElse(String.class)));
     }
 
-    /** Whether its value, or each of its items, has several components. */
-    boolean hasParts() {
-        return type.isRecord() && type.getRecordComponents().length > 1 && type != LogPosition.class;
-    }
-
-    Optional<SettingKey> setting() {
+    private static Optional<SettingKey> settingOf(String kind, String path) {
         String[] names = path.split("\\.", -1);
         String last = names[names.length - 1];
         String name = names.length > 1 ? API_NAMES.getOrDefault(names[names.length - 2] + "." + last, last) : last;
@@ -182,15 +208,8 @@ record AuditedField(String kind, String path, Class<?> type, boolean isList) {
                 .findFirst();
     }
 
-    String label() {
-        return setting()
-                .map(key -> key.declared().getLabel())
-                .or(() -> kind.equals("config") ? SiteSections.CATALOG.label(path) : Optional.empty())
-                .orElseGet(() -> LABELS.getOrDefault(path, spelledOut()));
-    }
-
     /** "Autoscale: min hosts" of settings.autoscale.minHosts. */
-    private String spelledOut() {
+    private static String spelledOut(String path) {
         String words = path.replaceFirst("^(settings|policy)\\.(hosts\\.)?", "")
                 .replaceAll("([a-z])([A-Z])", "$1 $2")
                 .replaceFirst("\\.(at|by)$", " $1")
