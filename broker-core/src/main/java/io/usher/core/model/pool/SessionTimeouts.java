@@ -27,7 +27,7 @@ public record SessionTimeouts(OptionalInt lingerSeconds, OptionalInt disconnecte
     /** Returns a valid timeout in seconds, and throws for any other. */
     public static int require(String what, Duration timeout) {
         Range.require(what, timeout, Duration.ZERO, Duration.ofSeconds(MAX_SECONDS));
-        if (timeout.getNano() != 0) {
+        if (timeout.toNanosPart() != 0) {
             throw new IllegalArgumentException(what + " must be whole seconds, found " + Spans.text(timeout));
         }
         return (int) timeout.toSeconds();

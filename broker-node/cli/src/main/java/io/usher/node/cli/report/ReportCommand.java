@@ -5,6 +5,7 @@ import io.usher.node.cli.Subcommands;
 import io.usher.node.wire.Reports;
 import io.usher.proto.v1.AccessEvent.Kind;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -32,7 +33,7 @@ public final class ReportCommand extends CommandGroup {
     static final class SignIns extends EventListCommand {
         @Override
         List<Kind> kinds() {
-            return Reports.KINDS.get("sign-ins");
+            return Objects.requireNonNull(Reports.KINDS.get("sign-ins"));
         }
     }
 
@@ -44,7 +45,7 @@ public final class ReportCommand extends CommandGroup {
     static final class Failures extends EventListCommand {
         @Override
         List<Kind> kinds() {
-            return Reports.KINDS.get("failures");
+            return Objects.requireNonNull(Reports.KINDS.get("failures"));
         }
     }
 
@@ -56,7 +57,7 @@ public final class ReportCommand extends CommandGroup {
     static final class Usage extends EventListCommand {
         @Override
         List<Kind> kinds() {
-            return Reports.KINDS.get("usage");
+            return Objects.requireNonNull(Reports.KINDS.get("usage"));
         }
     }
 
