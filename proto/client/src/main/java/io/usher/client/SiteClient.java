@@ -36,6 +36,10 @@ public final class SiteClient implements AutoCloseable {
         this.brokers = brokers;
     }
 
+    BrokerRotation rotation() {
+        return brokers;
+    }
+
     /**
      * Begins a client.
      *

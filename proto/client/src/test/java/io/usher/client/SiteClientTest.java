@@ -3,6 +3,8 @@ package io.usher.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -75,10 +78,16 @@ class SiteClientTest {
     void reachesABrokerAtOnceThatHasComeBack() throws IOException, InterruptedException {
         try (SiteClient usher = withLongTimeouts(start(first, 0)).build()) {
             int port = servers.get(0).getPort();
+            ManagedChannel channel = usher.rotation().channel(usher.preferredBroker());
             servers.get(0).shutdownNow().awaitTermination();
             assertThatThrownBy(() -> assign(usher)).hasMessageContaining("UNAVAILABLE");
-            start(second, port);
+            // gRPC fails the call before it changes the channel's state, and does both on its own thread.
+            awaitState(channel, ConnectivityState.TRANSIENT_FAILURE);
 
+            var _ = usher.rotation().channel(start(second, port));
+
+            // A channel that waited for its next attempt would never be idle.
+            awaitState(channel, ConnectivityState.IDLE);
             assign(usher);
         }
         assertThat(second.requestIds).hasSize(1);
@@ -161,6 +170,16 @@ class SiteClientTest {
 
     private ClientBuilder toBoth() throws IOException {
         return withLongTimeouts(start(first, 0), start(second, 0));
+    }
+
+    private static void awaitState(ManagedChannel channel, ConnectivityState wanted) throws InterruptedException {
+        for (ConnectivityState now = channel.getState(false); now != wanted; now = channel.getState(false)) {
+            CountDownLatch changed = new CountDownLatch(1);
+            channel.notifyWhenStateChanged(now, changed::countDown);
+            assertThat(changed.await(10, TimeUnit.SECONDS))
+                    .as("%s, not %s", wanted, now)
+                    .isTrue();
+        }
     }
 
     private static ClientBuilder withLongTimeouts(String... brokers) {
