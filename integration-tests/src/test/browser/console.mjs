@@ -9,7 +9,7 @@ import { chartsShowSitePoolAndHost, grantsAndChangesHaveNames, highLoadStandsOut
 import {
   aMenuWorksByKeyboardAndOutlastsARefresh, aPhoneCollapsesTheSidebar, thePreviousPageCannotBeClickedWhileTheNextLoads
 } from "./console-frame-steps.mjs";
-import { signOutWithoutGateway } from "./console-sign-out-steps.mjs";
+import { anIdleSessionCanBeWatched, signOutWithoutGateway } from "./console-portal-steps.mjs";
 import { accept, act, confirm, dialog, fitsEverywhere, row, visit } from "./console-steps.mjs";
 import { Site } from "./site.mjs";
 
@@ -313,6 +313,7 @@ async function aPortalSignsInAndOut(page) {
     assert.equal(await row(page, "vera").getByText(name, { exact: true }).getAttribute("href"),
       `/shadow.html?session=${session.replace("sessions/", "")}&mode=${mode}`);
   }
+  await anIdleSessionCanBeWatched(page, "vera");
   await signOutWithoutGateway(page, () => page.goto(`${address}console/`));
   await button(page, "Sign out").click();
   await page.waitForURL("**/?bye");

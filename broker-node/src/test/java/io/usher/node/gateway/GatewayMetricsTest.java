@@ -2,6 +2,7 @@ package io.usher.node.gateway;
 
 import static io.usher.node.rdp.RdpBytes.NEGOTIATION;
 import static io.usher.node.rdp.RdpBytes.assertClosed;
+import static io.usher.node.rdp.RdpBytes.read;
 import static io.usher.node.rdp.RdpBytes.request;
 import static io.usher.node.rdp.RdpBytes.write;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GatewayMetricsTest {
 
     private static final String PORT = "{listen=\"127.0.0.1:0\",resource=\"desk\"";
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     private Path directory;
@@ -55,7 +56,8 @@ class GatewayMetricsTest {
 
             try (Socket alice = connect(gateway, "alice");
                     Socket desktop = host.nextArrival()) {
-                assertThat(alice.isConnected() && desktop.isConnected()).isTrue();
+                write(desktop, "03");
+                assertThat(read(alice, 1)).isEqualTo("03");
                 assertThat(metrics(monitoring))
                         .contains("usher_gateway_clients_admitted_total" + PORT + "} 1.0")
                         .contains("usher_gateway_connections" + PORT + "} 1.0")
@@ -78,9 +80,9 @@ class GatewayMetricsTest {
         ServerConfig site = LoneBroker.config(directory, LoneBroker.freePorts(), true);
         try (GatewayProcess _ = GatewayProcess.start(config(site.api().listen(), monitoring))) {
             try (LoneBroker _ = LoneBroker.startServing(site)) {
-                await().atMost(PATIENCE).until(() -> get(monitoring, "/readyz").statusCode() == 200);
+                await().atMost(TIMEOUT).until(() -> get(monitoring, "/readyz").statusCode() == 200);
             }
-            await().atMost(PATIENCE).until(() -> get(monitoring, "/readyz").statusCode() == 503);
+            await().atMost(TIMEOUT).until(() -> get(monitoring, "/readyz").statusCode() == 503);
             assertThat(get(monitoring, "/livez").statusCode()).isEqualTo(200);
         }
     }

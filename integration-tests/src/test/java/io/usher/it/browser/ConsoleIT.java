@@ -107,7 +107,10 @@ class ConsoleIT {
         usher(cluster, "pool create office");
         cluster.awaitEqualDigests();
 
-        List.of("b2", "b3").forEach(id -> cluster.broker(id).kill());
+        List<String> arguments = new ArrayList<>(List.of(consoleLinkOfNewPortal(cluster)));
+        List.of("b2", "b3")
+                .forEach(id -> arguments.add("" + cluster.broker(id).pid().orElseThrow()));
+        BrowserScript.run(site.folder(), "no-primary-portal.mjs", arguments.toArray(String[]::new));
         BrowserScript.run(site.folder(), "no-primary.mjs", "http://" + listen + "/", "alone");
 
         ServerProcess last = cluster.broker("b1");
@@ -116,6 +119,23 @@ class ConsoleIT {
         last.start();
         Waiting.until("b1 serves", TIMEOUT, () -> says(last.log(), "serving calls over HTTP"));
         BrowserScript.run(site.folder(), "no-primary.mjs", "http://" + listen + "/", "restarted");
+    }
+
+    private String consoleLinkOfNewPortal(TestCluster cluster) {
+        String portal = "127.0.0.1:" + FreePorts.next(1);
+        List<String> command = Installation.ofThisBuild()
+                .command(
+                        List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
+                        List.of(
+                                "gateway",
+                                "--brokers=" + cluster.endpoints().get(0).address(),
+                                "--portal-listen=" + portal));
+        site.keep(OsProcess.start("gateway", command, site.folder().resolve("gateway.log"))::kill);
+        Waiting.until(
+                "the gateway has registered",
+                TIMEOUT,
+                () -> usher(cluster, "gateway list").contains(" UP "));
+        return usher(cluster, "console --url=http://" + portal).strip();
     }
 
     /** A driver whose machine stops, but does not start. */

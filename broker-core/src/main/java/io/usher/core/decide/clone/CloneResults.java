@@ -117,7 +117,7 @@ public record CloneResults(Pool pool, List<Host> hosts) {
                 new PowerFailure(PowerAction.START, Identifier.sanitizeText(reason, PowerFailure.MAX_REASON), now, 1));
     }
 
-    /** Follows a change of the pool's dedication, until the machine is somebody's desktop. */
+    /** Follows a change of the pool's dedication, until the machine is a personal desktop. */
     private static Host withOwnership(BrokerView view, Pool pool, Host host) {
         HostClone clone = host.cloned().orElseThrow();
         boolean isUnused = host.power().orElseThrow().use() != MachineUse.USED;

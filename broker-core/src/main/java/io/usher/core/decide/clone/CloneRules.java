@@ -62,7 +62,7 @@ public final class CloneRules {
                         || host.status().load().reported().compareTo(power.order()) < 0);
     }
 
-    /** Whether an order to delete or reset a machine is void, since it may have got somebody's files meanwhile. */
+    /** Whether an order to delete or reset a machine is void, since it may hold a user's files by now. */
     public static boolean isErasureVoid(BrokerView view, Host host) {
         HostPower power = host.power().orElseThrow();
         if (power.state() == PowerState.RESETTING) {

@@ -9,7 +9,7 @@ import io.usher.core.state.BrokerView;
 public enum Protection {
     /** Nothing on it matters, so its pool erases it as it needs to. */
     NONE,
-    /** It may have somebody's files. Only an administrator erases it. */
+    /** It may hold a user's files. Only an administrator erases it. */
     FILES,
     /** It is its owner's desktop. Nobody erases it until the binding is deleted. */
     OWNER;

@@ -205,7 +205,7 @@ public record Host(
     /**
      * The host in a site that has lost a part of its history, in which the host may have had users.
      *
-     * @param isDedicated whether it may have got an owner's files that the site would not hear of in time
+     * @param isDedicated whether it may hold an owner's files that the site would not hear of in time
      */
     public Host doubted(boolean isDedicated, PowerPolicy policy) {
         boolean mayBeBound = !isFromTemplate()

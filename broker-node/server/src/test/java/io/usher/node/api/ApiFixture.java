@@ -41,6 +41,7 @@ import io.usher.node.api.call.Tickets;
 import io.usher.node.api.caller.Caller;
 import io.usher.node.api.gateway.GatewayGrpc;
 import io.usher.node.api.gateway.PendingTests;
+import io.usher.node.api.history.LoadHistoryGrpc;
 import io.usher.node.api.membership.BrokerAddition;
 import io.usher.node.api.membership.BrokerGrpc;
 import io.usher.node.api.membership.PrimaryCalls;
@@ -115,6 +116,7 @@ public final class ApiFixture implements AutoCloseable {
 
     private volatile Optional<Caller> caller = Optional.empty();
     final SampleRecord record = new SampleRecord();
+    final LoadHistoryGrpc history;
     private final WhatIfGrpc whatIf;
     private final BackupGrpc backup;
     final AssignmentWatches waiting;
@@ -138,6 +140,7 @@ public final class ApiFixture implements AutoCloseable {
                         new PingSchedule(Duration.ofSeconds(1)),
                         notices,
                         (view, host, resource) -> causes.of(view, host, resource)));
+        history = new LoadHistoryGrpc(calls);
         whatIf = new WhatIfGrpc(calls);
         backup = new BackupGrpc(calls);
         waiting = new AssignmentWatches(calls, tickets());
@@ -191,6 +194,7 @@ public final class ApiFixture implements AutoCloseable {
                 .addService(SampleConfig.service(calls, broker))
                 .addService(new SettingsGrpc(
                         calls, SampleConfig.service(calls, broker).updates()))
+                .addService(history)
                 .addService(whatIf)
                 .addService(backup)
                 .addService(agents)

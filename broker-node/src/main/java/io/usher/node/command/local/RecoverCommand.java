@@ -78,7 +78,7 @@ public final class RecoverCommand extends RunCommand<ServerConfig> {
         } else if (!accepted) {
             throw refused(config, SiteRecovery.inspect(config));
         } else {
-            begun(config, SiteRecovery.recover(config, attempt, System.getProperty("user.name", "somebody")));
+            begun(config, SiteRecovery.recover(config, attempt, System.getProperty("user.name", "unknown")));
         }
     }
 

@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 final class AuditValues {
     private static final String NONE = "none";
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,15}(ms)?");
+    private static final Pattern TIME_STEP = Pattern.compile("(-?\\d{1,15}) s$");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
@@ -71,6 +72,11 @@ final class AuditValues {
         // An unset key of the configuration has its default, which may be either.
         if (type == boolean.class && !(text.isEmpty() && field.kind().equals("config"))) {
             return flag(field, text.equals("true"));
+        }
+        if (field.path().equals("logTime")) {
+            return TIME_STEP
+                    .matcher(text)
+                    .replaceFirst(step -> Spans.text(Duration.ofSeconds(Long.parseLong(step.group(1)))));
         }
         // Below level 7, a user's text within a record could pose as a field of any type.
         if (!NUMBER.matcher(text).matches() || (type == Duration.class) != text.endsWith("ms")) {

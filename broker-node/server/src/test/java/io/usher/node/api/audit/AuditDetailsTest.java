@@ -151,6 +151,7 @@ class AuditDetailsTest {
             hosts/a          | policy.timeouts.lingerSeconds | 60           | 0                | Linger timeout: 1m > never
             sites/a          | settings.reconnectMatch  | USER              | USER_AND_ADDRESS | Reconnect by: user > user-and-address
             securitySettings | secondFactor.enrollUntil | ''                | 1799168160000    | Self-enrollment ends on: always > 2027-01-05 16:56:00 UTC
+            sites/a          | logTime                  | ''                | moved by -5400 s | 'Log time:  > moved by -1h30m'
             pools/a          | description              | 5000ms            | '[{a=b}]'        | 'Description: 5000ms > [{a=b}]'
             hosts/a          | owner | '{ownerMode=USER ownerName=anna}'    | ''               | Owner: user anna > none
             schedules/a      | settings.steps | [] | '[{offset=-600000ms action=MESSAGE title= text=Bye}]' | 'Steps: none > -10m=message:Bye'

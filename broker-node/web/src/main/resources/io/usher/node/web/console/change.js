@@ -16,7 +16,7 @@ import { Objection } from "./dialog.js";
  * @property {(form: HTMLFormElement) => unknown} [attach] adds controls of its own
  * @property {(answer: any, values: any) => unknown[] | Promise<unknown[]>} [verdict] makes sentences from the answer to
  *   the dry run
- * @property {(values: any) => Promise<boolean>} [rebase] takes over the present etag of an object that somebody else
+ * @property {(values: any) => Promise<boolean>} [rebase] takes over the present etag of an object that another person
  *   has changed, and tells whether that is a new one
  * @property {(values: any, answer: any) => unknown[] | Promise<unknown[]>} [warnings] texts that follow the verdict
  * @property {(failure: Failure) => string} [explain] rewords a refusal; fields may appear because of it

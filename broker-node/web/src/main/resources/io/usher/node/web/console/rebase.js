@@ -1,4 +1,4 @@
-// Lets an open form go on after somebody else has changed other settings of its object. See change.js.
+// Lets an open form go on after another person has changed other settings of its object. See change.js.
 import { ask } from "./api.js";
 import { Objection } from "./dialog.js";
 
@@ -22,7 +22,7 @@ export async function readAgain(key, name) {
 }
 
 /**
- * Objects if there is any edit of a setting that somebody else has changed too.
+ * Objects if there is any edit of a setting that another person has changed too.
  * @param {{ path: string }[]} conflicts
  * @param {import("./controls.js").Field[]} fields
  */

@@ -1,5 +1,18 @@
-// Signing out of the console while no gateway answers: part of console.mjs.
+// What the console has only behind a portal: part of console.mjs.
 import assert from "node:assert/strict";
+import { row } from "./console-steps.mjs";
+
+// A simulated session never becomes idle, so the answer is changed on its way.
+export async function anIdleSessionCanBeWatched(page, user) {
+  await page.route("**/console/**/ListSessions", async (route) => {
+    const response = await route.fetch({ url: route.request().url().replace("/console/", "/") });
+    await route.fulfill({ response, body: (await response.text()).replaceAll("STATE_ACTIVE", "STATE_IDLE") });
+  });
+  await page.reload();
+  await row(page, user).getByText(/^idle for/i).waitFor();
+  assert.equal(await row(page, user).locator("a[href^='/shadow.html']").count(), 2);
+  await page.unroute("**/console/**/ListSessions");
+}
 
 /** @type {(page: import("playwright-core").Page, reopen: () => Promise<unknown>) => Promise<void>} */
 export async function signOutWithoutGateway(page, reopen) {
