@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** Turns tickets into text and back, as specified in {@code broker-node/docs/ticket-format.md}. */
+/** Turns tickets into text and back, as specified in {@code broker-node/docs/reference/ticket-format.md}. */
 public final class TicketCodec {
     /** Longest text of a ticket, in characters. */
     public static final int MAXIMUM_TEXT_LENGTH = 220;

@@ -16,7 +16,7 @@ import java.security.spec.NamedParameterSpec;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** The example of docs/ticket-format.md, which was computed from the text of that page without this code. */
+/** The example of docs/reference/ticket-format.md, which was computed from the text of that page without this code. */
 class TicketFormatTest {
 
     private static final String SEED = "9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60";
