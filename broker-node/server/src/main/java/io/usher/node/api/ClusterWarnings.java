@@ -53,7 +53,7 @@ final class ClusterWarnings {
                         new Problem(
                                 "the clock of broker " + broker.getBroker() + " is " + apart(clock(broker) - median)
                                         + " of the others",
-                                "synchronize it with NTP:" + " leases, schedules and certificates depend on it")))
+                                "synchronize it with NTP: leases, schedules and certificates depend on it")))
                 .toList();
     }
 

@@ -121,7 +121,7 @@ public final class SiteInquiry {
                         .map(other -> new Problem(
                                 "another site " + config.siteId() + " runs at " + other.getKey() + ", of the brokers "
                                         + other.getValue() + ", and both acknowledge changes",
-                                "stop one" + " of the two, or correct 'peers'"))
+                                "stop one of the two, or correct 'peers'"))
                         .toList();
     }
 

@@ -71,7 +71,7 @@ final class StallCheck {
     List<Condition> conditions(boolean knowsPrimary) {
         return isStalled() && knowsPrimary && disk.get() != DiskState.HANGING
                 ? List.of(ConditionType.BROKER_STALLED.of(new Problem(
-                        "it does not keep up with the primary, so its clients move to" + " other brokers",
+                        "it does not keep up with the primary, so its clients move to other brokers",
                         "check its log, its disk and its connections to the others")))
                 : List.of();
     }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
         name = "sign-out",
         description = {
             "Sign a user out of every portal and the console, and discard the groups recorded at sign-in.",
-            "Tabs and tunnels are disconnected. The user's sessions keep running:" + " 'usher session end' ends them."
+            "Tabs and tunnels are disconnected. The user's sessions keep running: 'usher session end' ends them."
         },
         footer = {"  usher sign-out alice --yes", "  usher sign-out alice --all --yes"})
 public final class SignOutCommand extends DestructiveCommand {

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLSocketFactory;
 /** Goes through the steps of a sign-in on each server, without a user's password. Blocks. */
 public final class DirectoryProbe {
     private static final String TLS_REMEDY =
-            "the server needs TLS, with a valid certificate for this name from a CA in" + " sign-in.directory.ca";
+            "the server needs TLS, with a valid certificate for this name from a CA in sign-in.directory.ca";
 
     private final DirectorySettings settings;
     private final String user;

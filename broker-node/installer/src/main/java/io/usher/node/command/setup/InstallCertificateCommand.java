@@ -50,7 +50,7 @@ public final class InstallCertificateCommand extends SetupCommand {
             paramLabel = "HOST",
             converter = PortalSetup.HostConverter.class,
             description =
-                    "The name that users type. Default: the first name of the portal that the certificate" + " covers.")
+                    "The name that users type. Default: the first name of the portal that the certificate covers.")
     private Optional<String> wantedName = Optional.empty();
 
     private final List<String> notes = new ArrayList<>();

@@ -69,7 +69,7 @@ public final class BackupStatuses {
         }
         if (brokers.stream().anyMatch(broker -> broker.getBackups().getLacksPassphrase())) {
             found.add(ConditionType.BACKUP_FAILING.of(new Problem(
-                    "backups lack the site's keys, because it has no passphrase for" + " them",
+                    "backups lack the site's keys, because it has no passphrase for them",
                     "run 'usher backup schedule'")));
         }
         if (holders.size() == 1
@@ -108,7 +108,7 @@ public final class BackupStatuses {
             return Optional.of(new Problem(
                     "the backups of " + broker + " lack " + String.join(", ", backups.getOmittedFilesList())
                             + ", which its gateway needs",
-                    "give the user usher read access, or move the setting to" + " 'usher site config'"));
+                    "give the user usher read access, or move the setting to 'usher site config'"));
         }
         return Optional.empty();
     }

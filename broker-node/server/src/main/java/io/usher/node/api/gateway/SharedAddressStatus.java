@@ -98,7 +98,7 @@ public record SharedAddressStatus(Optional<SharedAddress> address, List<Gateway>
     public List<Condition> conditions() {
         if (address.isEmpty() && portals.size() > 1) {
             return List.of(ConditionType.REDUNDANCY.of(new Problem(
-                    "the " + portals.size() + " portals share no address, so users are" + " cut off when theirs fails",
+                    "the " + portals.size() + " portals share no address, so users are cut off when theirs fails",
                     "set one with 'usher site set-address'")));
         }
         return address.filter(SharedAddress::isVirtualIp)

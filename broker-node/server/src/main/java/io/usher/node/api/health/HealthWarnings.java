@@ -76,7 +76,7 @@ public final class HealthWarnings {
                         new Problem(
                                 "pool " + pool.id() + " does not delete or reset " + names(kept)
                                         + ", because users' files may be on their disks",
-                                "save them and run 'usher host reset'," + " or run 'usher pool update " + pool.id()
+                                "save them and run 'usher host reset', or run 'usher pool update " + pool.id()
                                         + " --disposable-homes true'")));
     }
 

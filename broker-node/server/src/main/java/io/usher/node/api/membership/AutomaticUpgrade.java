@@ -143,7 +143,7 @@ public final class AutomaticUpgrade {
                 .map(holders -> new Problem(
                         "this broker serves nobody until all brokers answer and run release 1.0.0 or later,"
                                 + " and waits for " + holders.value(),
-                        "start and upgrade these now, or remove them, or" + " install 1.0.0 on all brokers first"));
+                        "start and upgrade these now, or remove them, or install 1.0.0 on all brokers first"));
     }
 
     private static boolean isOfBackup(ApiException refusal) {

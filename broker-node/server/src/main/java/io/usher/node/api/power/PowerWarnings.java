@@ -101,7 +101,7 @@ public record PowerWarnings(List<Problem> failures, List<String> drivers) {
                         .map(driver -> new Problem(
                                 "broker " + broker.getBroker() + " lacks the power driver " + driver
                                         + ", which hosts use",
-                                "add it to power.drivers in its" + " configuration file and restart it")));
+                                "add it to power.drivers in its configuration file and restart it")));
         return Stream.concat(failures.stream(), missing).toList();
     }
 }

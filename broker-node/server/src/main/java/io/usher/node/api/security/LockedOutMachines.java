@@ -37,7 +37,7 @@ record LockedOutMachines(BrokerView view) {
     private static Problem expired(String kind, String names, String retirement) {
         return new Problem(
                 kind + "s with an expired certificate: " + names,
-                "start them, and where one does not come back, run" + " 'usher " + kind
+                "start them, and where one does not come back, run 'usher " + kind
                         + " join' with a token from 'usher token create " + kind + "'; retire one with 'usher "
                         + retirement + "'");
     }

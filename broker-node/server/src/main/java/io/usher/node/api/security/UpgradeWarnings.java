@@ -45,7 +45,7 @@ final class UpgradeWarnings {
             case TUNNELS ->
                 new Problem(
                         "with the upgrade, RDP clients are disconnected when their sign-in ends, within a working day",
-                        "run" + " 'usher site config set security.sign-in-lifetime=12h'");
+                        "run 'usher site config set security.sign-in-lifetime=12h'");
             case ENROLLMENT -> EnrollmentWarning.of(view).text();
             case MACHINE ->
                 new Problem(
@@ -69,7 +69,7 @@ final class UpgradeWarnings {
                 new Problem(
                         "with the upgrade, the user " + subject + " loses the role " + role
                                 + ", which is granted to a name without that domain",
-                        "if the user should have it, run" + " 'usher role grant " + role + " "
+                        "if the user should have it, run 'usher role grant " + role + " "
                                 + quoted("user:" + subject) + "'");
             case UNKNOWN_GROUPS, UNKNOWN_CLIENT -> unknown(change);
             case POOL_BLOCK -> blocked(change);

@@ -253,6 +253,6 @@ public final class DivergenceCheck {
     private static Problem warning(Set<BrokerId> others) {
         return new Problem(
                 "its state differs from that of " + others + ", as after a rollback to VM snapshots",
-                "start all brokers," + " so that the one that differs from the majority stops, and replace that one");
+                "start all brokers, so that the one that differs from the majority stops, and replace that one");
     }
 }

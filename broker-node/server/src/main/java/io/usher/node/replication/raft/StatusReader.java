@@ -91,7 +91,7 @@ final class StatusReader {
                                 + known.peerAddress() + ", but it is configured for " + configured.raftAddress()
                                 + " and "
                                 + configured.peerAddress() + ", where the other brokers will not find it",
-                        "unless" + " these are the same addresses, restore the old ones, or " + remedy()));
+                        "unless these are the same addresses, restore the old ones, or " + remedy()));
     }
 
     private String remedy() {
