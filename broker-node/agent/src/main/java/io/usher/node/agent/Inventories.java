@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -136,7 +137,10 @@ final class Inventories {
                 .map(at -> now.minus(at).compareTo(wiring.interval()) >= 0)
                 .orElse(true);
         boolean asksAgain = askAgainAt.filter(at -> now.compareTo(at) >= 0).isPresent();
-        if (isDue || asksAgain || isOld) {
+        // The brokers know an arrival from its ticket, but one that is over already is in no list of changes.
+        Set<String> departed = redemptions.takeConfirmed();
+        entries.forEach(entry -> departed.remove(entry.getSession()));
+        if (isDue || asksAgain || isOld || !departed.isEmpty()) {
             send(entries, Optional.empty(), now);
         } else if (hasHealthNews || reported.hasNews(entries)) {
             // Only the answer to a full inventory tells which orders still stand.

@@ -14,6 +14,7 @@ import io.usher.node.ticket.TicketVerifier;
 import io.usher.proto.v1.ConnectRequest;
 import io.usher.proto.v1.ConnectResponse;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -55,6 +56,7 @@ final class Redemptions {
     /** Assignments of users who got no desktop, with the reason. */
     private final Map<Fence, Unserved> unserved = new LinkedHashMap<>();
 
+    private final Set<String> confirmed = new HashSet<>();
     private final EarlyDisconnects departures;
     private XrdpStatus xrdp = XrdpStatus.NONE;
 
@@ -212,6 +214,7 @@ final class Redemptions {
         }
         pending.remove(result.getEpoch());
         if (reason.isEmpty()) {
+            confirmed.add(AgentResourceNames.session(redemption.ticket().session()));
             if (!redemption.hasComeToNothing()) {
                 departures.returned(redemption.ticket().session());
                 presence.arrived(redemption.ticket().session(), result.getUser(), now);
@@ -325,6 +328,13 @@ final class Redemptions {
         pending.values().stream()
                 .filter(redemption -> redemption.ticket().fence().equals(entry.fence()))
                 .forEach(Redemption::comeToNothing);
+    }
+
+    /** Returns the sessions/{session} whose users have arrived as far as the brokers know, each once. */
+    Set<String> takeConfirmed() {
+        Set<String> taken = new HashSet<>(confirmed);
+        confirmed.clear();
+        return taken;
     }
 
     /** Returns the assignments of users who got no desktop, each once, with the reason. */

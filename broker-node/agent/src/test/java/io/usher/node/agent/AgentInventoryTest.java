@@ -80,6 +80,23 @@ class AgentInventoryTest {
                 .isFalse();
     }
 
+    @Test
+    void reportsAUserWhoCameAndWentWhileAnInventoryWasOnItsWay() {
+        FakeBroker broker = fixture.current();
+        fixture.awaitLease();
+        fixture.answerRedemptions(FakeBroker.entryFor("carl"));
+        broker.answersInventories = false;
+        fixture.sessions.disconnect(anna);
+        Inventory unanswered = awaitInventory(sent -> users(sent).equals(List.of("anna")));
+
+        fixture.leave((Entry.Granted) fixture.admit(AgentFixture.ticket(51)), false);
+        broker.answer(unanswered);
+
+        Inventory next = awaitInventory(sent -> sent.getEpoch() > unanswered.getEpoch());
+        assertThat(next.hasPartial()).isFalse();
+        assertThat(users(next)).containsExactly("anna", "berta");
+    }
+
     private Inventory awaitInventory(Predicate<Inventory> wanted) {
         return await().until(() -> fixture.current().lastInventory(), wanted);
     }
