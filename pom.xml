@@ -44,14 +44,14 @@
 
     <!-- What runs in a broker. -->
     <grpc.version>1.86.0</grpc.version>
-    <acme4j.version>4.0.0</acme4j.version>
+    <acme4j.version>5.1.0</acme4j.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-text.version>1.15.0</commons-text.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <jackson.version>2.23.1</jackson.version>
     <httpclient.version>5.7</httpclient.version>
-    <nimbus.version>10.11.2</nimbus.version>
+    <nimbus.version>11.0</nimbus.version>
     <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
     <jna.version>5.19.1</jna.version>
     <jspecify.version>1.0.1</jspecify.version>
