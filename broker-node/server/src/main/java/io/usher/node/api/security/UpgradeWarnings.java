@@ -69,8 +69,8 @@ final class UpgradeWarnings {
                 new Problem(
                         "with the upgrade, the user " + subject + " loses the role " + role
                                 + ", which is granted to a name without that domain",
-                        "if the user should have it, run 'usher role grant " + role + " "
-                                + quoted("user:" + subject) + "'");
+                        "if the user should have it, run 'usher role grant " + role + " " + quoted("user:" + subject)
+                                + "'");
             case UNKNOWN_GROUPS, UNKNOWN_CLIENT -> unknown(change);
             case POOL_BLOCK -> blocked(change);
             case AUDITOR ->
